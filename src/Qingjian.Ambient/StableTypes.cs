@@ -24,7 +24,7 @@ internal sealed record StableSurveyRequest(
     [FormField("坐标系", Hint = "仪器自带的定位一般是 WGS-84；从高德、百度地图导出的不是")] Datum Datum,
     [FormField("数据文件", Optional = true, Hint = "csv 或 xlsx：有时间、经度、纬度，每个因子一列，如“TVOC(ppb)”")] IReadOnlyList<string>? FileIds = null,
     [FormField<Survey>(Optional = true)] string? Device = null,
-    [FormField("风向（度）", Optional = true, Hint = "风的来向，北为0、东为90。文件里有风向，或者附近有空气站时可以不填", Max = 360, Code = "survey-wind")]
+    [FormField("风向（度）", Optional = true, Hint = "风的来向，北为0、东为90。文件中有风向，或附近有空气站时可以不填", Max = 360, Code = "survey-wind")]
         double? WindFrom = null,
     IReadOnlyList<StableSurveyFactor>? Factors = null,
     IReadOnlyList<StableSurveyPoint>? Rows = null,

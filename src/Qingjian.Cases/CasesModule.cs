@@ -38,15 +38,15 @@ public static class CasesModule
             .AddWorkflow<MattersDb, Case>(StateMachine)
             .Corrects<Case>(it =>
                 it.RequiresAny(Permission.ServeDocuments, Permission.ExecuteDecisions)
-                    .NotWhen(x => x.ClosedElsewhere(), "历史导入的已办结案件，请在历史数据里更正或者撤回。")
+                    .NotWhen(x => x.ClosedElsewhere(), "历史导入的已办结案件，请在历史数据中更正或撤回。")
                     .NotWhen(
                         x => x.Closing?.Archived is not null,
-                        "案卷已经归档，不得修改（生态环境行政处罚办法第八十条）。发现记错的，请写出说明，交档案人员记入备考表。"
+                        "案卷已经归档，不得修改（生态环境行政处罚办法第八十条）。如发现记载有误，请作出书面说明，交档案人员记入备考表。"
                     )
                     .Parts<CorrectCase>((finder, x, ct) => finder.ListParts(x, ct))
                     .AfterChange(correction => correction.Get<CorrectCase>().Correct(correction))
                     .CorrectedBy("correct-party", "correct-paper", "return-filing", "return-to-investigation", "replace-officer", "exclude-evidence")
-                    .NotCorrected("送达和缴款的记录由执法人员申请更正；决定撤销或者变更以前的缴款已经结转，不能再改。已经送达的文书不改写。")
+                    .NotCorrected("送达和缴款的记录由执法人员申请更正；决定撤销或变更以前的缴款已经结转，不能再改。已经送达的文书不改写。")
                     .WithdrawnBy("refuse-filing", "revoke-filing", "terminate", "cancel-paper")
             )
             .AddAttachments<MattersDb, Case>(nameof(Case.Defence), Permission.ReadCases)

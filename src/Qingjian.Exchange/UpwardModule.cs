@@ -42,7 +42,7 @@ internal static class UpwardModule
             .AddScoped<UndoRule, UndoReturnedRows>()
             .AddWorkflow<ExchangeDb, UpwardBatch>(UpwardBatchStateMachine.Table)
             .Corrects<UpwardBatch>(it =>
-                it.CorrectedBy("recheck").NotCorrected("批次的内容取自业务记录。请更正那条记录，变更会列入下一批。").WithdrawnBy("drop")
+                it.CorrectedBy("recheck").NotCorrected("批次的内容取自业务记录。请更正相应记录，变更会列入下一批。").WithdrawnBy("drop")
             )
             .AddWorkflow<ExchangeDb, ReturnedRow>(ReturnedRowStateMachine.Table)
             .Corrects<ReturnedRow>(it => it.CorrectedBy("mend").WithdrawnBy("waive"))
@@ -52,7 +52,9 @@ internal static class UpwardModule
             .Corrects<OutsideEntry>(it => it.CorrectedBy("renumber").WithdrawnBy("reopen"))
             .AddAttachments<ExchangeDb, OutsideEntry>(nameof(OutsideEntry.FileIds), Permission.MendReturns)
             .AddWorkflow<ExchangeDb, Parcel>(Parcel.StateMachine)
-            .Corrects<Parcel>(it => it.NotCorrected("交换包由对方签名后发来，只能由它重新发送。").NotWithdrawn("收到的交换包按序号留存，缺一个就对不上。"))
+            .Corrects<Parcel>(it =>
+                it.NotCorrected("交换包由对方签名后发来，只能由对方重新发送。").NotWithdrawn("收到的交换包按序号留存，缺少任何一个都会导致序号不连续。")
+            )
             .AddAttachments<ExchangeDb>(Permission.ReportUpward, (db, file) => db.Set<Parcel>().Where(row => row.FileId == file));
 
     public static void MapUpward(this IEndpointRouteBuilder app)

@@ -9,12 +9,12 @@ internal static class PostgresFaults
     public static string Describe(NpgsqlException fault) =>
         PostgresServers.IsUnverified(fault)
             ? $"无法确认另一台机器上的 PostgreSQL 的身份（{fault.Message}）。请为它启用 SSL，再在 Storage:ConnectionString 里加上 "
-                + "Channel Binding=Require（口令须以 scram-sha-256 方式验证），或者加上 Root Certificate=签发它的证书的文件（证书须写有 Host 里的地址）。"
+                + "Channel Binding=Require（密码须以 scram-sha-256 方式验证），或者加上 Root Certificate=签发它的证书的文件（证书须写有 Host 里的地址）。"
         : fault is not PostgresException serverError
             ? $"连不上 PostgreSQL（{fault.Message}）。请检查它是否已启动，以及 Storage:ConnectionString 里的地址和端口。"
         : serverError.SqlState switch
         {
-            PostgresErrorCodes.InvalidPassword => "PostgreSQL 不接受这个用户名或口令。请检查 Storage:ConnectionString 里的 Username 和 Password。",
+            PostgresErrorCodes.InvalidPassword => "PostgreSQL 不接受这个用户名或密码。请检查 Storage:ConnectionString 里的 Username 和 Password。",
             PostgresErrorCodes.InvalidAuthorizationSpecification =>
                 $"PostgreSQL 不让这个用户连接（{serverError.MessageText}）。请检查 Storage:ConnectionString 里的 Username，以及 PostgreSQL 的 pg_hba.conf。",
             PostgresErrorCodes.InvalidCatalogName =>

@@ -44,7 +44,7 @@ public static class InsightModule
             .AddPublicationDues()
             .AddWorkflow<InsightDb, Report>(ReportStateMachine.Table)
             .Corrects<Report>(it =>
-                it.CorrectedBy("edit", "recount", "send-back").NotCorrected("已经审批的报告不改写。").NotWithdrawn("每个时段只有一份报告，有误的请退回修改。")
+                it.CorrectedBy("edit", "recount", "send-back").NotCorrected("已经审批的报告不改写。").NotWithdrawn("每个时段只有一份报告；如有误，请退回修改。")
             );
         services
             .AddWorkflow<InsightDb, FigureDoubt>(DoubtStateMachine.Table)
@@ -75,7 +75,7 @@ public static class InsightModule
             .Corrects<CreditBatch>(it =>
                 it.RequiresAny(Permission.Publish)
                     .FieldOnceSet(x => x.Receipt)
-                    .NotCorrected("报送的内容取自公开的决定，请在决定公开里修改。")
+                    .NotCorrected("报送的内容取自公开的决定，请在决定公开中修改。")
                     .NotWithdrawn("已经报送的由撤回公开产生撤回批次。")
             )
             .AddSingleton<CreditFormats>()

@@ -401,7 +401,7 @@ public sealed record RulebookLoading(Rulebook Book, IReadOnlyList<Refusal> Fault
                 return () => shelves.Trends.Add(read);
             }
             default:
-                node.AddFault("kind", $"没有“{rule.Kind}”这种规则文件");
+                node.AddFault("kind", $"没有“{rule.Kind}”该规则文件");
                 return () => { };
         }
     }

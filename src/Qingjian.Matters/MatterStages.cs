@@ -40,10 +40,10 @@ internal sealed class MatterStages(MattersDb db) : IStageSource
                     "登记线索",
                     clues.Count(c => c.RegisteredAt >= from),
                     "条",
-                    $"近{span.Length}天登记的线索，督办核实转来的和其他来源的都计",
+                    $"近{span.Length}天登记的线索，督办核实转来的和其他来源的均计入",
                     "/clues"
                 ),
-                [WaitingFigure("待初核", waiting, "条", "已登记、还没有初核的线索", "/clues?state=registered")],
+                [WaitingFigure("待初核", waiting, "条", "已登记、尚未初核的线索", "/clues?state=registered")],
                 StageSpan.Median(clues.Where(c => c.RegisteredAt >= from).Select(c => c.RegisteredAt - c.FoundAt)),
                 StageSpan.Median(clues.Where(c => c.RegisteredAt < from).Select(c => c.RegisteredAt - c.FoundAt)),
                 Permission.ReadClues
@@ -58,7 +58,7 @@ internal sealed class MatterStages(MattersDb db) : IStageSource
                     $"近{span.Length}天开始制作的现场检查笔录，不含历史导入的检查",
                     "/inspections"
                 ),
-                [WaitingFigure("检查中", drafts, "次", "已开始、笔录还没有封存的现场检查", "/inspections?state=draft")],
+                [WaitingFigure("检查中", drafts, "次", "已开始、笔录尚未封存的现场检查", "/inspections?state=draft")],
                 StageSpan.Median(TimesToVisit(thisTime: true)),
                 StageSpan.Median(TimesToVisit(thisTime: false)),
                 Permission.ReadClues

@@ -21,7 +21,7 @@ internal sealed class MattersOverview(MattersDb db) : IOverviewSource
             ClueCard(
                     "clues-registered",
                     "待初核线索",
-                    "已登记、还没有初核的线索",
+                    "已登记、尚未初核的线索",
                     await clues.CountAsync(c => c.State == ClueState.Registered, ct),
                     "/clues?state=registered"
                 )
@@ -40,7 +40,7 @@ internal sealed class MattersOverview(MattersDb db) : IOverviewSource
             TaskCard(
                     "tasks-initiated",
                     "待研判任务",
-                    "已发起、还没有研判的任务",
+                    "已发起、尚未研判的任务",
                     await tasks.CountAsync(t => t.State == TaskState.Initiated, ct),
                     "/tasks?state=initiated"
                 )
@@ -48,7 +48,7 @@ internal sealed class MattersOverview(MattersDb db) : IOverviewSource
             TaskCard(
                     "tasks-dispatched",
                     "已派发待接受",
-                    "已派发、执法人员还没有接受的任务",
+                    "已派发、执法人员尚未接受的任务",
                     await tasks.CountAsync(t => t.State == TaskState.Dispatched, ct),
                     "/tasks?state=dispatched"
                 )

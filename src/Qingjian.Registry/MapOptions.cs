@@ -29,7 +29,7 @@ public sealed class MapOptions : IValidatableObject
     /// <inheritdoc/>
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext) =>
         Base.Select(map => map.CheckSettings())
-            .Append(Platform.Core.Http.Networks.AreReadable(Networks) ? null : "Map:Networks 应为地址或者网段，用逗号隔开。")
+            .Append(Platform.Core.Http.Networks.AreReadable(Networks) ? null : "Map:Networks 应为地址或网段，用逗号隔开。")
             .OfType<string>()
             .Select(fault => new ValidationResult(fault));
 }
@@ -78,7 +78,7 @@ public sealed class BaseMapOptions
         string[] addresses = Names.Length > 0 ? [Address, Names] : [Address];
         return Name.Length == 0 ? "Map:Base 缺少名称（Name）。"
             : !addresses.All(IsTemplate) ? $"Map:Base“{Name}”的地址应以http开头，并含有{{z}}、{{x}}、{{y}}。"
-            : Projection is not (WebMercator or Degrees) ? $"Map:Base“{Name}”的投影只能是{WebMercator}或者{Degrees}。"
+            : Projection is not (WebMercator or Degrees) ? $"Map:Base“{Name}”的投影只能是{WebMercator}或{Degrees}。"
             : null;
     }
 

@@ -79,7 +79,7 @@ public static class RegistryModule
                     .FieldOnceSet(x => x.Until)
                     .OnlyWhile(x => x.Year is null)
                     .AfterChange(correction => Task.FromResult(CorrectListing.CheckDates(correction)))
-                    .NotCorrected("企业或名单选错的，请不予列入或者移出，再重新提出。")
+                    .NotCorrected("如企业或名单选错，请不予列入或移出，再重新提出。")
                     .WithdrawnBy("refuse", "remove")
             )
             .AddRecurring<WatchListings>(TimeSpan.FromHours(1));
@@ -93,7 +93,7 @@ public static class RegistryModule
             .AddWorkflow<RegistryDb, CreditRating>(CreditStateMachine.Table)
             .Corrects<CreditRating>(it =>
                 it.CorrectedBy("object", "untell", "withdraw-objection", "review")
-                    .NotCorrected("扣分取自处罚和督办记录，请先更正那些记录。")
+                    .NotCorrected("扣分取自处罚和督办记录，请先更正相应记录。")
                     .NotWithdrawn("评价已经告知企业，有误的通过异议和复核改正。")
             )
             .AddAttachments<RegistryDb, CreditRating>(nameof(CreditRating.FileIds), Permission.ReadSources)

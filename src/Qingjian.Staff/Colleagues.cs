@@ -13,7 +13,7 @@ internal sealed class Colleagues(IOfficers officers, CallerContext caller)
     public async Task<Outcome<PersonCard>> FindChosen(string? personId, string field, CancellationToken ct) =>
         (await LoadColleagues(ct)).FirstOrDefault(each => each.PersonId == personId) is { } person
             ? person
-            : Refusal.OfField("colleague-unknown", field, "没有找到这位同事，请从本市在岗人员的名单中选择。");
+            : Refusal.OfField("colleague-unknown", field, "未找到该同事，请从本市在岗人员的名单中选择。");
 
     private Task<IReadOnlyList<PersonCard>> LoadColleagues(CancellationToken ct) => officers.ListColleagues(caller.Current.DivisionCode, ct);
 }

@@ -30,7 +30,7 @@ public readonly record struct CreditCode
     {
         var value = CodeText.Normalise(typed, out var changed);
         if (ReadOrganisationCode(value) is not null)
-            return Refusal.Of("credit-code-length", "这是9位的组织机构代码，它是统一社会信用代码的第9至17位；请对照现在的营业执照填写18位代码");
+            return Refusal.Of("credit-code-length", "所填为9位组织机构代码，即统一社会信用代码的第9至17位；请对照现行营业执照填写18位代码");
         if (value.Length != 18)
             return Refusal.Of("credit-code-length", $"统一社会信用代码应为18位，现为{value.Length}位，请对照营业执照核对");
         var invalidSymbol = value.FirstOrDefault(symbol => !Symbols.Contains(symbol));
@@ -38,13 +38,13 @@ public readonly record struct CreditCode
             return Refusal.Of("credit-code-symbol", $"统一社会信用代码不使用字符“{invalidSymbol}”（不含I、O、S、V、Z），请对照营业执照核对");
         // The mistake may be in any symbol, and the check symbol that would fit could make somebody else's code, so the message never names it.
         if (value[17] != ComputeCheckSymbol(value))
-            return Refusal.Of("credit-code-check", "统一社会信用代码写错了：校验码对不上，错的可能是任何一位，请对照营业执照逐位核对");
+            return Refusal.Of("credit-code-check", "统一社会信用代码有误：校验码不正确，任何一位均可能有误，请对照营业执照逐位核对");
 
         var findings = new List<CodeFinding>();
         if (changed)
             findings.Add(new("credit-code-normalised", $"已将录入的“{typed}”规范为“{value}”"));
         if (ComputeOrganisationCheck(value.Substring(8, 8)) is { } check && check != value[16])
-            findings.Add(new("credit-code-organisation", "第9至17位组织机构代码的校验码对不上；整体校验码正确，予以接受，请核对"));
+            findings.Add(new("credit-code-organisation", "第9至17位组织机构代码的校验码不正确；整体校验码正确，予以接受，请核对"));
         return new CreditCodeReading(new CreditCode(value), findings);
     }
 
@@ -53,7 +53,7 @@ public readonly record struct CreditCode
         Read(typed) is var read && !read.Try(out _, out var why) && ExtractFromPermit(permitNo) is { } permitCode
             ? why with
             {
-                Message = $"{why.Message}。排污许可证编号里的代码是{permitCode}，与营业执照一致的请改填它",
+                Message = $"{why.Message}。排污许可证编号中的代码是{permitCode}，如与营业执照一致，请改填该代码",
             }
             : read;
 

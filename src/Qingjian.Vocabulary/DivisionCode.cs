@@ -14,7 +14,7 @@ public readonly record struct DivisionCode
         var value = CodeText.Normalise(text, out _);
         return value.Length is 6 or 9 or 12 && value.All(char.IsAsciiDigit)
             ? new DivisionCode(value)
-            : Refusal.Of("division-code", $"行政区划代码“{text}”不是6位、9位或者12位数字，请核对后重新填写");
+            : Refusal.Of("division-code", $"行政区划代码“{text}”不是6位、9位或12位数字，请核对后重新填写");
     }
 
     /// <summary>The digits that name the division, without the zero pairs at the end: 611000 gives 6110, 610000 gives 61.</summary>

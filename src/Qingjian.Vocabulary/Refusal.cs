@@ -19,13 +19,13 @@ public sealed record Refusal(string Code, string Message, IReadOnlyDictionary<st
     public int Status { get; init; } = 422;
 
     /// <summary>The same answer for a record that does not exist and for one of another area.</summary>
-    public static Refusal NotFound { get; } = Of("not-found", "没有找到这条记录，它可能已被移除，或不在您的管辖范围内。").WithStatus(404);
+    public static Refusal NotFound { get; } = Of("not-found", "未找到该条记录，可能已被移除，或不在您的管辖范围内。").WithStatus(404);
 
     /// <summary>Somebody else changed the record meanwhile.</summary>
-    public static Refusal ChangedByOther { get; } = Of("changed-by-other", "这条记录刚被他人修改，您的修改没有保存。请刷新后核对再提交。").WithStatus(409);
+    public static Refusal ChangedByOther { get; } = Of("changed-by-other", "该条记录刚被他人修改，您的修改未保存。请刷新后核对再提交。").WithStatus(409);
 
     /// <summary>There are too many requests at once.</summary>
-    public static Refusal TooMany { get; } = Of("too-many", "现在请求太多，请稍后再试。").WithStatus(429);
+    public static Refusal TooMany { get; } = Of("too-many", "当前请求过多，请稍后再试。").WithStatus(429);
 
     /// <summary>The same refusal, answered with another HTTP status.</summary>
     public Refusal WithStatus(int status) => this with { Status = status };

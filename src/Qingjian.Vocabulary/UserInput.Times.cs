@@ -22,10 +22,10 @@ public static partial class UserInput
             return DateOnly.FromDateTime(FromSerial(serial));
         return Refusal.Of(
             "typed-day",
-            YearAndMonth().IsMatch(text) ? $"“{typed}”缺少日，请写成2026-01-31。"
-                : MonthAndDay().IsMatch(text) || MonthAndDayInFigures().IsMatch(text) ? $"“{typed}”缺少年份，请写成2026-01-31。"
-                : ShortYear().IsMatch(text) ? $"“{typed}”的年份不是四位数，看不出是哪一年，请写成2026-01-31。"
-                : $"“{typed}”不是日期，请写成2026-01-31。"
+            YearAndMonth().IsMatch(text) ? $"“{typed}”缺少日，请填写为2026-01-31。"
+                : MonthAndDay().IsMatch(text) || MonthAndDayInFigures().IsMatch(text) ? $"“{typed}”缺少年份，请填写为2026-01-31。"
+                : ShortYear().IsMatch(text) ? $"“{typed}”的年份不是四位数，无法确定年份，请填写为2026-01-31。"
+                : $"“{typed}”不是日期，请填写为2026-01-31。"
         );
     }
 
@@ -64,10 +64,10 @@ public static partial class UserInput
         var (minute, second) = (time.Groups["half"].Success ? 30 : ReadGroup("minute"), ReadGroup("second"));
         var hour = To24Hour(ReadGroup("hour"), time.Groups["part"].Value.ToUpperInvariant(), time.Groups["second"].Success);
         if (day == DateOnly.MaxValue && hour == 24)
-            return Refusal.Of("typed-time", $"“{typed}”太远了，请核对年份。");
+            return Refusal.Of("typed-time", $"“{typed}”超出合理范围，请核对年份。");
         return hour is >= 0 and < 24 && minute < 60 && second < 60 || (hour, minute, second) == (24, 0, 0)
             ? day.ToDateTime(TimeOnly.MinValue).AddHours(hour).AddMinutes(minute).AddSeconds(second)
-            : Refusal.Of("typed-time", $"“{typed}”的时刻不对，请写成2026-01-31 13:00。");
+            : Refusal.Of("typed-time", $"“{typed}”的时刻不正确，请填写为2026-01-31 13:00。");
 
         int ReadGroup(string name) => time.Groups[name] is { Success: true } found ? int.Parse(found.Value, CultureInfo.InvariantCulture) : 0;
     }
@@ -82,7 +82,7 @@ public static partial class UserInput
             return second.Date == first ? second : first;
         if (Text(one).Length == 0 && ReadMoment(other).Try(out second, out _))
             return second;
-        return Refusal.Of("typed-time", $"“{one}”和“{other}”合起来不是日期和时刻，请写成2026-01-31 10:00。");
+        return Refusal.Of("typed-time", $"“{one}”和“{other}”无法组成有效的日期和时刻，请填写为2026-01-31 10:00。");
 
         static DateTime? JoinDayAndTime(string date, string time)
         {

@@ -50,11 +50,11 @@ public static partial class UserInput
             return number;
         return Refusal.Of(
             "typed-number",
-            PowerWithoutSuperscript().IsMatch(text) ? $"“{typed}”的指数不是上标，看不出是10的几次方，请写成1.2×10^3或者1200的样子。"
+            PowerWithoutSuperscript().IsMatch(text) ? $"“{typed}”的指数不是上标，无法判断是10的几次方，请按1.2×10^3或1200的格式填写。"
                 : text.Contains(',', StringComparison.Ordinal) && text.All(c => char.IsAsciiDigit(c) || c is ',' or '.')
-                    ? $"“{typed}”里的逗号看不出是小数点还是千分位，请写成0.5或者1000的样子。"
+                    ? $"“{typed}”中的逗号无法判断是小数点还是千分位，请按0.5或1000的格式填写。"
                 : MonthAndDay().IsMatch(text) || ParseDay(text) is not null
-                    ? $"“{typed}”是日期：表格软件把录入的内容变成了日期。请把该列设为文本格式，重新填写。"
+                    ? $"“{typed}”是日期：表格软件将录入的内容转换为日期。请将该列设为文本格式，重新填写。"
                 : $"“{typed}”不是数字。"
         );
     }
@@ -106,7 +106,7 @@ public static partial class UserInput
         if (DecimalPattern().Match(text) is { Success: true } plain)
             return plain.Groups["fraction"].Success
                 ? double.Parse(plain.Groups["number"].Value, CultureInfo.InvariantCulture)
-                : Refusal.Of("typed-degrees", $"“{typed}”只有整度数。分和秒在别的列时，请合并成109°56′19.1″，或者换算成十进制度109.93865。");
+                : Refusal.Of("typed-degrees", $"“{typed}”只有整度数。分和秒在其他列时，请合并成109°56′19.1″，或换算成十进制度109.93865。");
         if (Sexagesimal().Match(text) is { Success: true } parts)
         {
             var (minutes, seconds) = (ReadGroup("minutes"), ReadGroup("seconds"));
@@ -115,7 +115,7 @@ public static partial class UserInput
 
             double ReadGroup(string name) => parts.Groups[name] is { Success: true } found ? double.Parse(found.Value, CultureInfo.InvariantCulture) : 0;
         }
-        return Refusal.Of("typed-degrees", $"“{typed}”不是经纬度，请写成109.93865或者109°56′19.1″。");
+        return Refusal.Of("typed-degrees", $"“{typed}”不是经纬度，请填写为109.93865或109°56′19.1″。");
     }
 
     /// <summary>Reads a telephone number in half width, keeping its separators: 13912345678, 0914-2312345转8001, 12369, +86 139 1234 5678. It refuses a word,
@@ -129,9 +129,9 @@ public static partial class UserInput
         var digits = Separators().Replace(Extension().Replace(text, ""), "");
         // The message does not repeat the number: it may be an informant's, and refusals are stored.
         if (!PhoneDigitsPattern().IsMatch(digits))
-            return Refusal.Of("typed-phone", "不像电话号码，请填写一个手机号或者带区号的座机号。");
+            return Refusal.Of("typed-phone", "电话号码格式不正确，请填写一个手机号或带区号的座机号。");
         if (MissingZeroPattern().IsMatch(digits))
-            return Refusal.Of("typed-phone", "缺少区号开头的0（表格软件会去掉它），请写成0914-2312345的样子。");
+            return Refusal.Of("typed-phone", "缺少区号开头的0（可能被表格软件删除），请按0914-2312345的格式填写。");
         return WrongLengthPattern().IsMatch(digits) ? Refusal.Of("typed-phone", "位数不正确：手机号应为11位，座机号连同区号应为11位或12位。") : text;
     }
 

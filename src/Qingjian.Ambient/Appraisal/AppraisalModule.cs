@@ -14,7 +14,9 @@ internal static class AppraisalModule
             .AddScoped<PlanCompletion>()
             .AddScoped<ScoreCounties>()
             .AddWorkflow<AmbientDb, MonitoringPlan>(MonitoringPlanStateMachine.Table)
-            .Corrects<MonitoringPlan>(it => it.CorrectedBy("plan-site", "drop-site", "send-back").NotWithdrawn("一个地区一年只有一份方案，有误的请退回修改。"))
+            .Corrects<MonitoringPlan>(it =>
+                it.CorrectedBy("plan-site", "drop-site", "send-back").NotWithdrawn("一个地区一年只有一份方案；如有误，请退回修改。")
+            )
             .AddWorkflow<AmbientDb, BlindRound>(BlindRoundStateMachine.Table)
             .Corrects<BlindRound>(it =>
                 it.RequiresAny(Permission.WriteReports)
@@ -22,7 +24,7 @@ internal static class AppraisalModule
                     .Field(x => x.Title)
                     .FieldOnceSet(x => x.DueAt)
                     .OnlyWhile(x => x.State == BlindRoundState.Open)
-                    .NotCorrected("标准值和允许误差在发样时定下，事后改动会让考核失去意义；填错的请作废重发。")
+                    .NotCorrected("标准值和允许误差在发样时确定，事后不得修改；如填写有误，请作废重发。")
                     .WithdrawnBy("void")
             )
             .AddWorkflow<AmbientDb, StationAudit>(StationAuditStateMachine.Table)
@@ -32,13 +34,13 @@ internal static class AppraisalModule
                     .Field(x => x.Scope)
                     .Field(x => x.Day)
                     .MustMeet([
-                        new("correction-value", "核查不晚于登记的那天", "", x => x.Day > BeijingTime.DayOf(x.BegunAt) ? "核查日期不能晚于登记的那天。" : null),
+                        new("correction-value", "核查不晚于登记日期", "", x => x.Day > BeijingTime.DayOf(x.BegunAt) ? "核查日期不能晚于登记日期。" : null),
                     ])
                     .NeedsApprovalWhen(x => x.State != StationAuditState.Auditing, "已经反馈给监测站")
                     .WithdrawnBy("cancel")
             )
             .AddWorkflow<AmbientDb, YearAppraisal>(YearAppraisalStateMachine.Table)
-            .Corrects<YearAppraisal>(it => it.NotCorrected("得分由记录算出。请先更正那些记录，撤回后重新提交。").WithdrawnBy("withdraw"))
+            .Corrects<YearAppraisal>(it => it.NotCorrected("得分根据记录计算。请先更正相应记录，撤回后重新提交。").WithdrawnBy("withdraw"))
             .AddAttachments<AmbientDb, StationAudit>(nameof(StationAudit.Mendings), Permission.ReadReports);
 
     public static void MapAppraisal(this ModelBuilder model)

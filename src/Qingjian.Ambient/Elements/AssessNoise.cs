@@ -32,7 +32,7 @@ internal sealed class AssessNoise(ElementLaw law)
             select new Stretch(hours.Key.Day, hours.Key.Night, NoiseLimits.Leq(hours.Select(hour => hour[LeqCode])), limit, burst),
         ];
         if (stretches.Count == 0)
-            return new(site, "没有数据足够的昼间或者夜间");
+            return new(site, "昼间和夜间的数据均不足");
         var halves = stretches
             .GroupBy(each => each.Night)
             .OrderBy(half => half.Key)

@@ -33,7 +33,7 @@ internal sealed class AssessSamples(ElementLaw law, SiteLaw factors)
     {
         var (result, grades) = (classes.Classify(values, lake: false), GradesOf(classes));
         if (result.Grade is not { } grade)
-            return new(site, "没有测标准中的指标");
+            return new(site, "未监测标准中的指标");
         List<SiteAssessment.Part> parts =
         [
             // The pH has a limit on either side.
@@ -63,9 +63,9 @@ internal sealed class AssessSamples(ElementLaw law, SiteLaw factors)
             return new(site, "未登记用地类型，不评价");
         var limits = law.Soil(use, sampleDay).Body;
         if (limits.Evaluate(values, use) is not { } parts)
-            return new(site, "没有测pH值，无法选用限值");
+            return new(site, "未测pH值，无法选用限值");
         if (parts.Count == 0)
-            return new(site, "没有测标准中的项目");
+            return new(site, "未监测标准中的项目");
         var level = parts.Max(part => part.Level);
         var worst = FormatNames(network, parts.Where(part => part.Level == level).Select(part => part.Code));
         var ph = limits.PhUpTo.Count > 0 && values.TryGetValue(SoilLimits.Ph, out var measured) ? $"（pH值{measured}）" : "";
@@ -92,7 +92,7 @@ internal sealed class AssessSamples(ElementLaw law, SiteLaw factors)
         var (sampleDay, values) = days[^1];
         var classes = law.Ecology(sampleDay).Body;
         if (classes.CalculateIndex(values) is not { } index)
-            return new(site, "缺少生态质量指数或者它的分项");
+            return new(site, "缺少生态质量指数或其分项");
         List<SiteAssessment.Point> indexPoints =
         [
             .. from day in days

@@ -61,7 +61,7 @@ internal static class ShowElement
                     }
                 );
             else if (!site.Closed)
-                assessments.Add(new(site, "这段时间没有数据"));
+                assessments.Add(new(site, "该时段没有数据"));
         }
         var rules = assessments.Select(each => law.RuleOf(each.Site, each.On ?? days.To)).OfType<ElementLaw.Rule>().Distinct();
         return new Board(kind, days.From, days.To, [.. rules], GradesOf(kind, law, days.To), assessments);

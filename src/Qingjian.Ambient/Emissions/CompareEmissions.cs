@@ -63,7 +63,7 @@ internal sealed class CompareEmissions(
         )
             return why;
         if (Array.Find(EmissionPairing.All, each => string.IsNullOrEmpty(asked.Pairing) || each.Key == asked.Pairing) is not { } pairing)
-            return Refusal.OfField("emission-pairing", "pairing", "没有这种污染物的对比，请重新选择。");
+            return Refusal.OfField("emission-pairing", "pairing", "未找到该污染物的对比，请重新选择。");
         var periods = year.Months.Where(month => month.Elapsed > 0).ToList();
         var sums = new List<(int Month, EmittedSum Sum)>();
         foreach (var (at, month) in periods.Index())

@@ -16,11 +16,11 @@ internal sealed record RankRelation(string Name, int Points, double? Coefficient
     public static RankRelation Of(string name, IReadOnlyList<double[]> points)
     {
         if (points.Count < MinPoints)
-            return new(name, points.Count, Coefficient: null, Low: null, High: null, $"数据太少，至少要{MinPoints}组");
+            return new(name, points.Count, Coefficient: null, Low: null, High: null, $"数据不足，至少需{MinPoints}组");
         var ranks = points[0].Select((_, at) => points.Select(point => point[at]).Ranks()).ToList();
         var (firstRanks, secondRanks) = ranks is [var a, var b, var third] ? (RemoveEffect(a, third), RemoveEffect(b, third)) : (ranks[0], ranks[1]);
         if (!(firstRanks.StandardDeviation() > 1e-6 && secondRanks.StandardDeviation() > 1e-6))
-            return new(name, points.Count, Coefficient: null, Low: null, High: null, "数值没有自己的变化，无从比较");
+            return new(name, points.Count, Coefficient: null, Low: null, High: null, "数值无独立变化，无法比较");
         var coefficient = Correlation.Pearson(firstRanks, secondRanks);
         // Consecutive days are autocorrelated, so there are fewer independent points than days (Bartlett).
         var autocorrelation = Math.Clamp(Autocorrelate(firstRanks) * Autocorrelate(secondRanks), 0, 1);
@@ -31,9 +31,9 @@ internal sealed record RankRelation(string Name, int Points, double? Coefficient
         );
         var (low, high) = (Math.Tanh(middle - margin), Math.Tanh(middle + margin));
         var conclusion =
-            low > 0 ? "它高的时候，浓度往往也高"
-            : high < 0 ? "它高的时候，浓度往往较低"
-            : "看不出关系，也不能说明没有关系";
+            low > 0 ? "该项数值较高时，浓度通常也较高"
+            : high < 0 ? "该项数值较高时，浓度通常较低"
+            : "未发现明显关系，但不能排除";
         return new(name, points.Count, coefficient.RoundTo(2), low.RoundTo(2), high.RoundTo(2), conclusion);
     }
 

@@ -13,7 +13,7 @@ internal abstract class ChangeLevel(Staging staging, int direction, string actio
     public override async Task<Refusal?> Execute(Episode entity, Request request, UnitOfWork work)
     {
         if (!Enum.IsDefined(request.Level) || Math.Sign(request.Level - entity.Level) != direction)
-            return Refusal.OfField("episode-direction", "level", $"现在是{entity.Level.InChinese()}预警，不能{actionName}为这个级别，请重新选择。");
+            return Refusal.OfField("episode-direction", "level", $"现在是{entity.Level.InChinese()}预警，不能{actionName}为该级别，请重新选择。");
         var (at, until) = (entity.ClampToStage(work.Now), entity.UntilAt);
         entity.EndStageAt(at);
         var boundSummary = await staging.BeginStage(entity, request.Level, at, until, work.Cancellation);

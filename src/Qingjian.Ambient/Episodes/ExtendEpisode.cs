@@ -10,7 +10,7 @@ internal sealed class ExtendEpisode(Staging staging) : EntityAction<Episode, Ext
     public override async Task<Refusal?> Execute(Episode entity, Request request, UnitOfWork work)
     {
         if (request.UntilAt <= entity.UntilAt)
-            return Refusal.OfField("episode-shorter", "untilAt", "延长后的时间应晚于原定的解除时间；要提前结束，请用“解除”。");
+            return Refusal.OfField("episode-shorter", "untilAt", "延长后的时间应晚于原定的解除时间；如需提前结束，请用“解除”。");
         await staging.LockDecisions(work.Cancellation);
         if (await staging.CheckEndTime(entity, request.UntilAt, work.Cancellation) is { } unfit)
             return unfit;

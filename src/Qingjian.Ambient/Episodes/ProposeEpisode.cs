@@ -9,10 +9,10 @@ internal static class ProposeEpisode
 
     internal sealed record Request(
         [FormField("启动时间")] DateTimeOffset FromAt,
-        [FormField("预计解除时间", Hint = "到时自动解除，此前可以延长")] DateTimeOffset UntilAt,
+        [FormField("预计解除时间", Hint = "到期自动解除，此前可以延长")] DateTimeOffset UntilAt,
         [FormField<Episode>(Example = "例如：与气象台会商，静稳天气持续，扩散条件差")] string Reason,
-        [FormField("预警级别", Optional = true, Hint = "不选就按预报达到的级别")] ControlLevel? Level = null,
-        [FormField("地区", Optional = true, Hint = "不选就是整个辖区")] string? Division = null,
+        [FormField("预警级别", Optional = true, Hint = "不选则按预报达到的级别")] ControlLevel? Level = null,
+        [FormField("地区", Optional = true, Hint = "不选表示整个辖区")] string? Division = null,
         [FormField("补录", Optional = true, Hint = "预警已经另行发布并通知了企业；停限产自启动时间起核查")] bool Recorded = false
     );
 
@@ -42,7 +42,7 @@ internal static class ProposeEpisode
         var relevantForecasts = official.FindAll(each => BeijingTime.StartOf(each.Day) < request.UntilAt);
         var suggested = grading.FindWarningLevel(relevantForecasts, day);
         if ((request.Level ?? suggested) is not { } level || !Enum.IsDefined(level))
-            return Refusal.OfField("episode-level", "level", "没有达到预警条件的正式预报；按会商意见提请的，请选择预警级别。");
+            return Refusal.OfField("episode-level", "level", "没有达到预警条件的正式预报；如按会商意见提请，请选择预警级别。");
         var year = db.Today.Year;
         // Taking the number blocks concurrent proposals, so two of them cannot both find the same period free.
         var episode = new Episode
@@ -74,8 +74,8 @@ internal static class ProposeEpisode
 
     private static Refusal? ValidateTimes(Request request, DateTimeOffset now) =>
         request.FromAt < now.AddDays(-RecordedDaysBack) || request.FromAt > now.AddDays(Episode.LongestDays)
-            ? Refusal.OfField("episode-from", "fromAt", "启动时间离现在太远，请核对。")
-        : !request.Recorded && request.UntilAt <= now ? Refusal.OfField("episode-past", "untilAt", "预计解除时间已经过去；已经另行发布过的预警，请打开“补录”。")
+            ? Refusal.OfField("episode-from", "fromAt", "启动时间与当前时间相差过大，请核对。")
+        : !request.Recorded && request.UntilAt <= now ? Refusal.OfField("episode-past", "untilAt", "预计解除时间已过；已经另行发布过的预警，请打开“补录”。")
         : null;
 
     private static string DescribeLevelMet(ControlLevel? level) => level is { } met ? $"达到{met.InChinese()}预警条件" : "未达到预警条件";

@@ -18,7 +18,7 @@ internal sealed class Staging(AmbientDb db, ISources sources)
             .DistinctBy(cut => cut.Order.EnterpriseId)
             .ToList();
         (episode.Level, episode.UntilAt, episode.Stages) = (level, until, [.. episode.Stages, new(NewId.Make(), level, from, until, cuts)]);
-        return cuts.Count == 0 ? "清单中没有这一级别需停限产的企业" : $"{cuts.Count}家企业停限产";
+        return cuts.Count == 0 ? "清单中没有该级别需停限产的企业" : $"{cuts.Count}家企业停限产";
     }
 
     /// <summary>Waits for any concurrent start or extension of an episode, and blocks the next one until this transaction commits.</summary>
@@ -31,7 +31,7 @@ internal sealed class Staging(AmbientDb db, ISources sources)
             return Refusal.OfField("episode-time", "untilAt", $"预计解除时间应晚于启动时间，且相距不超过{Episode.LongestDays}天，请改正。");
         await db.ClaimUnique(["episode", episode.Division], ct);
         return await FindOverlap(episode, episode.FromAt, until, ct) is { } number
-            ? Refusal.OfField("episode-overlap", "untilAt", $"这段时间已有{number}，请在它的页面办理，或者改正时间。")
+            ? Refusal.OfField("episode-overlap", "untilAt", $"该时段已有{number}，请在其页面办理，或改正时间。")
             : null;
     }
 
@@ -62,12 +62,12 @@ internal sealed class Staging(AmbientDb db, ISources sources)
             if (other.Level > episode.Level)
                 return Refusal.Of(
                     "episode-higher-below",
-                    $"{other.AreaName}的{other.Level.InChinese()}预警（{other.Number}）级别更高，不能并入。请先将它降级或者解除，或者改用不低于它的级别。"
+                    $"{other.AreaName}的{other.Level.InChinese()}预警（{other.Number}）级别更高，不能并入。请先将其降级或解除，或改用不低于该级别的级别。"
                 );
             if (other.FromAt > from && other.UntilAt > until)
                 return Refusal.Of(
                     "episode-later-below",
-                    $"{other.AreaName}的预警（{other.Number}）还没有开始，解除得更晚，并入后它的后一段就没有指令了。请把解除时间定到不早于它，或者不晚于它的开始。"
+                    $"{other.AreaName}的预警（{other.Number}）尚未开始，且解除时间更晚，并入后其后段将没有指令。请将解除时间设为不早于其解除时间，或不晚于其开始时间。"
                 );
             if (await work.RunAction<Episode, YieldEpisode, YieldEpisode.Above>(other, new(episode.Number, from)) is { } why)
                 return why;

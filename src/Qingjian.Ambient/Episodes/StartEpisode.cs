@@ -4,10 +4,10 @@ namespace Qingjian.Ambient.Episodes;
 internal sealed class StartEpisode(Staging staging) : EntityAction<Episode, EmptyRequest>
 {
     public override async Task<Refusal?> Guard(Episode entity, UnitOfWork work) =>
-        work.Caller.Is(entity.ProposedById) ? Refusal.Of("episode-own", "自己提请的预警不能自己批准，请由其他负责人办理。")
-        : !entity.Recorded && entity.UntilAt <= work.Now ? Refusal.Of("episode-late", "预计解除时间已过，请选择不予启动；仍需预警的，请重新提请。")
+        work.Caller.Is(entity.ProposedById) ? Refusal.Of("episode-own", "不能批准本人提请的预警，请由其他负责人办理。")
+        : !entity.Recorded && entity.UntilAt <= work.Now ? Refusal.Of("episode-late", "预计解除时间已过，请选择不予启动；如仍需预警，请重新提请。")
         : await staging.FindOverlap(entity, GetEffectiveStart(entity, work), entity.UntilAt, work.Cancellation) is { } number
-            ? Refusal.Of("episode-overlap", $"提请之后，这段时间已经启动了{number}，请选择不予启动。")
+            ? Refusal.Of("episode-overlap", $"提请之后，该时段已经启动了{number}，请选择不予启动。")
         : null;
 
     public override async Task<Refusal?> Execute(Episode entity, EmptyRequest request, UnitOfWork work)

@@ -11,7 +11,7 @@ internal sealed class WatchEpisodes(AmbientDb db, Workflow<Episode> workflow) : 
         var expiredIds = await db.Episodes.Where(each => each.State == EpisodeState.Running && each.UntilAt <= now).Select(each => each.Id).ToListAsync(ct);
         await workflow.RunOnEach<EndEpisode, ReasonRequest>(
             expiredIds,
-            episode => episode.UntilAt <= now ? new(episode.Version, "已到预计解除时间，没有延长。") : null,
+            episode => episode.UntilAt <= now ? new(episode.Version, "已到预计解除时间，未延长。") : null,
             ct
         );
     }

@@ -43,7 +43,7 @@ internal sealed class CompareForecasts(
     {
         var last = to < db.Today ? to.Value : db.Today.AddDays(-1);
         if (last.Year < EarliestYear || from > to || from > db.Today || last.DayNumber - from?.DayNumber >= MaxDays)
-            return Refusal.OfField("forecast-days", "from", $"请选择已经过去的一段日期，一次最多{MaxDays}天。");
+            return Refusal.OfField("forecast-days", "from", $"请选择过去的日期范围，一次最多{MaxDays}天。");
         if (!(await areas.ResolveArea(division, ct)).Try(out var area, out var why))
             return why;
         var first = from ?? last.AddMonths(-1);

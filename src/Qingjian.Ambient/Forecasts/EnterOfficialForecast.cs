@@ -39,7 +39,7 @@ internal static class EnterOfficialForecast
             return Refusal.OfField(
                 "forecast-known",
                 "days",
-                $"{BeijingTime.InChinese(duplicate.Day)}的这份预报已经录入。有误的请打开它订正；是新一期的，请改发布时间。"
+                $"{BeijingTime.InChinese(duplicate.Day)}的该预报已经录入。如有误，请打开后订正；如为新一期，请修改发布时间。"
             );
         var work = workflow.BeginCreate(first, "enter", $"发布：{first.Wordings[0].InWords()}", ct).AddEvidenceDetail(first.Wordings[0]);
         foreach (var other in forecasts.Skip(1))

@@ -36,11 +36,11 @@ internal sealed partial class ForecastReader(AmbientDb db, AmbientLaw law, IDivi
     {
         var area = divisions.Find(division);
         if (area is not { Code.Length: 6 } || !DivisionScope.Prefix(area.Code).StartsWith(db.Caller.Division, StringComparison.Ordinal))
-            faults.Add("division", "请填写本辖区或者其中的市、区县。");
+            faults.Add("division", "请填写本辖区或其中的市、区县。");
         issuer = FormFields.ReadText<OfficialForecast>(nameof(OfficialForecast.Issuer), issuer, faults);
         // The clock of a browser may be a little ahead.
         if (issuedAt > db.Now.AddMinutes(5) || issuedAt.Year < EarliestYear)
-            faults.Add("issuedAt", "发布时间应是已经过去的时间，请核对年份和钟点。");
+            faults.Add("issuedAt", "发布时间不能晚于当前时间，请核对年份和时刻。");
         else if (line.Day.DayNumber - BeijingTime.DayOf(issuedAt).DayNumber is < 0 or > OfficialForecast.MaxLead)
             faults.Add("day", $"预报日期应在发布当天至其后{OfficialForecast.MaxLead}天之间，请核对预报日期和发布时间。");
         if (ReadWording(line, faults) is not { } wording)
@@ -71,11 +71,11 @@ internal sealed partial class ForecastReader(AmbientDb db, AmbientLaw law, IDivi
             var (best, worst) = (index.GradeOf(low).Level, index.GradeOf(high).Level);
             // Forecasters call 100-130 轻度, so a grade need not cover the whole range.
             if (levels?.Best > worst || levels?.Worst < best)
-                faults.Add("grade", $"级别与AQI {low}～{high}对不上，请核对；不填级别就按AQI范围定级。");
+                faults.Add("grade", $"级别与AQI {low}～{high}不一致，请核对；不填级别则按AQI范围定级。");
             levels ??= (best, worst);
         }
         if (faults.Count == 0 && levels is null)
-            faults.Add("range", "请填写AQI范围，如80-110；只报了级别的，请填写级别。");
+            faults.Add("range", "请填写AQI范围，如80-110；如只报了级别，请填写级别。");
         return faults.Count == 0 && levels is var (from, to) ? new(db.Now, range?.Low, range?.High, ToGrade(from), ToGrade(to), primary, words) : null;
 
         static string NormaliseCell(string? typed) => UserInput.TextOrEmpty(typed) is { Length: <= LongestCell } text ? UserInput.NameKey(text) : "";
@@ -89,7 +89,7 @@ internal sealed partial class ForecastReader(AmbientDb db, AmbientLaw law, IDivi
         var ends = RangeText().Match(text).Groups["end"].Captures.Select(end => int.Parse(end.Value, CultureInfo.InvariantCulture)).ToList();
         if (ends.Count > 0 && ends[0] <= ends[^1] && ends[^1] > 0 && ends[^1] <= index.Steps[^1])
             return (ends[0], ends[^1]);
-        faults.Add("range", $"“{text}”不是AQI范围。请从小到大写两个不超过{index.Steps[^1]}的整数，如80～110；没有上限的，请只填级别。");
+        faults.Add("range", $"“{text}”不是AQI范围。请从小到大写两个不超过{index.Steps[^1]}的整数，如80～110；如没有上限，请只填级别。");
         return null;
     }
 
@@ -104,7 +104,7 @@ internal sealed partial class ForecastReader(AmbientDb db, AmbientLaw law, IDivi
             .ToList();
         if (levels.Count > 0 && !levels.Contains(0))
             return (levels.Min(), levels.Max());
-        faults.Add("grade", $"读不懂级别“{text}”，请写{string.Join('、', index.Grades.Select(grade => grade.Name))}，跨级的写成“良-轻度”。");
+        faults.Add("grade", $"无法识别级别“{text}”，请填写{string.Join('、', index.Grades.Select(grade => grade.Name))}，跨级的写成“良-轻度”。");
         return null;
 
         static bool IsNameOf(AirIndex.Grade grade, string word) =>
@@ -127,7 +127,7 @@ internal sealed partial class ForecastReader(AmbientDb db, AmbientLaw law, IDivi
             rest = without;
         }
         if (text.Length > 0 && (names.Count == 0 || PollutantSeparator().Replace(rest, "").Length > 0))
-            faults.Add("primary", $"读不懂首要污染物“{text}”，请写PM2.5、PM10、O3、NO2、SO2、CO中的一项或者几项；沙尘等原因请写在预报说明里。");
+            faults.Add("primary", $"无法识别首要污染物“{text}”，请填写PM2.5、PM10、O3、NO2、SO2、CO中的一项或几项；沙尘等原因请填写在预报说明中。");
         return names;
     }
 

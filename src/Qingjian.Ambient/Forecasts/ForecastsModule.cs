@@ -17,7 +17,7 @@ internal static class ForecastsModule
             .AddSingleton<Grading>()
             .AddScoped<IDataset, ForecastSet>()
             .AddWorkflow<AmbientDb, ForecastWarning>(ForecastWarningStateMachine.Table)
-            .Corrects<ForecastWarning>(it => it.NotCorrected("提醒由预报算出，没有人工填写的内容。").WithdrawnBy("weigh"))
+            .Corrects<ForecastWarning>(it => it.NotCorrected("提醒根据预报生成，没有人工填写的内容。").WithdrawnBy("weigh"))
             .AddScoped<ForecastReader>()
             .AddScoped<OfficialOutlook>()
             .AddScoped<CompareForecasts>()

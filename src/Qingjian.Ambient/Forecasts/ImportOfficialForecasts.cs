@@ -44,19 +44,19 @@ internal sealed partial class ImportOfficialForecasts(
 
     public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
-            new(Area, "市或者区县的名称。", Required: true) { Also = ["城市", "城市名称", "地市", "区县", "县区", "区域", "预报区域"] },
-            new(Day, "报的是哪一天。", Required: true, Example: "2026-12-01") { Also = ["日期"] },
+            new(Area, "市或区县的名称。", Required: true) { Also = ["城市", "城市名称", "地市", "区县", "县区", "区域", "预报区域"] },
+            new(Day, "预报针对的日期。", Required: true, Example: "2026-12-01") { Also = ["日期"] },
             new(Range, "与级别至少填一项。", Example: "80～110") { Also = ["AQI", "AQI预报范围", "AQI区间", "AQI指数", "空气质量指数", "空气质量指数范围"] },
-            new(Grade, "不填就按AQI范围定级。", Example: "良至轻度污染")
+            new(Grade, "不填则按AQI范围定级。", Example: "良至轻度污染")
             {
                 Also = ["等级", "空气质量", "空气质量等级", "空气质量级别", "空气质量类别", "污染等级"],
             },
-            new(Primary, "有几项的用顿号隔开。", Example: "PM2.5") { Also = ["首污", "主要污染物"] },
+            new(Primary, "多项用顿号隔开。", Example: "PM2.5") { Also = ["首污", "主要污染物"] },
             new(Words, "向社会公开。", Width: 40) { Also = ["形势分析", "预报意见", "扩散条件", "健康提示"] },
-            new(Issuer, "作出预报的单位，会商的可以写几家。", Required: true, Width: 30) { Also = ["预报单位", "发布机构"] },
-            new(Issued, "不填就是导入的时间。", Example: "2026-11-30 16:00") { Also = ["发布日期", "起报时间", "起报日期", "制作时间"] },
-            new(Low, "范围分成两列的才填。") { Also = ["AQI最小值", "AQI低值"] },
-            new(High, "范围分成两列的才填。") { Also = ["AQI最大值", "AQI高值"] },
+            new(Issuer, "作出预报的单位，会商的可填写多家。", Required: true, Width: 30) { Also = ["预报单位", "发布机构"] },
+            new(Issued, "不填默认为导入的时间。", Example: "2026-11-30 16:00") { Also = ["发布日期", "起报时间", "起报日期", "制作时间"] },
+            new(Low, "范围分成两列时填写。") { Also = ["AQI最小值", "AQI低值"] },
+            new(High, "范围分成两列时填写。") { Also = ["AQI最大值", "AQI高值"] },
         ]);
 
     public Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
@@ -78,17 +78,17 @@ internal sealed partial class ImportOfficialForecasts(
             var existing = FindExisting(forecast, others, hasIssueTime);
             var differences = existing is null ? null : ListDifferences(existing.Wordings[^1], wording);
             if (existing?.WithdrawnAt is not null)
-                cells.MarkKnown(Area, "这份预报已经撤回；要重新发布，请在页面上录入。");
+                cells.MarkKnown(Area, "该预报已经撤回；如需重新发布，请在页面上录入。");
             else if (differences is not [] && !placeByKey.TryAdd(key, row.DescribePlace()))
-                cells.AddFault(Day, $"{placeByKey[key]}已经有这个地区这一天的预报；是不同的两期的，请填写各自的发布时间。");
+                cells.AddFault(Day, $"{placeByKey[key]}已经有该地区该日的预报；如为不同的两期，请填写各自的发布时间。");
             else if (differences is { Count: > 0 } && !changes)
-                cells.AddFault(Area, "这份预报已经录入，内容不同；要按文件订正，请勾选“更改已登记的内容”。");
+                cells.AddFault(Area, "该预报已经录入，内容不同；如需按文件订正，请勾选“更改已登记的内容”。");
             else if (existing is null && !hasIssueTime && others.Exists(each => each.Issuer == forecast.Issuer && each.Wordings.Any(wording.HasSameContent)))
-                cells.AddFault(Issued, "与一份已被取代、订正或者撤回的预报相同，可能是旧表；确是新一期的，请填写发布时间。");
+                cells.AddFault(Issued, "与一份已被取代、订正或撤回的预报相同，可能是旧表；如确为新一期，请填写发布时间。");
             cells.Effect =
                 forecast.Day < db.Today ? "日期已过，只存档，不计入预报检验"
-                : OfficialForecast.FindInForce(others, now)?.IssuedAt > forecast.IssuedAt ? "已有发布时间更晚的一期，只存档；要以这份为准，请写明发布的钟点"
-                : now > rules.On(forecast.Day).Body.Deadline(forecast.Day, 0) ? "立即向社会公开，录入太晚，不计入预报检验"
+                : OfficialForecast.FindInForce(others, now)?.IssuedAt > forecast.IssuedAt ? "已有发布时间更晚的一期，只存档；如需以本期为准，请填写发布时刻"
+                : now > rules.On(forecast.Day).Body.Deadline(forecast.Day, 0) ? "立即向社会公开，录入过晚，不计入预报检验"
                 : "立即向社会公开";
             return cells.ToCheckedRow(Titles, () => StoreForecast(forecast, existing)) with { Changes = differences };
         });
@@ -161,7 +161,7 @@ internal sealed partial class ImportOfficialForecasts(
         if (cells.Optional(Range) is not { } text)
             return cells.Optional(Low) is null && cells.Optional(High) is null ? null : $"{cells.Text(Low)}-{cells.Text(High)}";
         return RecoverRange(text) is { } typed
-            ? cells.AskWhich(Range, [typed], each => each, "像是被表格软件改成了日期。", $"“{text}”像是被表格软件改成了日期，请按原件写成{typed}的样子。")
+            ? cells.AskWhich(Range, [typed], each => each, "可能被表格软件转换为日期。", $"“{text}”可能被表格软件转换为日期，请按原件填写为{typed}的格式。")
             : text;
     }
 

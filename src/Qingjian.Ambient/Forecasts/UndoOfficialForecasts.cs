@@ -19,7 +19,7 @@ internal sealed class UndoOfficialForecasts(AmbientDb db, LawTable<ForecastRules
                     .Select(lead => rules.On(day).Body.Deadline(day, lead))
                     .Any(at => record.At <= at && at < db.Now)
             )
-                record.KeepBecause("已经计入预报检验，请在正式预报中订正或者撤回。");
+                record.KeepBecause("已经计入预报检验，请在正式预报中订正或撤回。");
         }
         return Task.CompletedTask;
     }

@@ -21,7 +21,7 @@ internal static class LaboratoriesModule
             .AddScoped<ILaboratoryRecords, RecordsOfInspections>()
             .AddWorkflow<AmbientDb, LabSample>(LabSampleStateMachine.Table)
             .Corrects<LabSample>(it =>
-                it.CorrectedBy("strike", "send-back", "correct").NotCorrected("接样记录是原始记录，登记错的请作废后重新接收。").WithdrawnBy("void")
+                it.CorrectedBy("strike", "send-back", "correct").NotCorrected("接样记录是原始记录，如登记有误，请作废后重新接收。").WithdrawnBy("void")
             )
             .AddAttachments<AmbientDb, LabSample>(nameof(LabSample.Analyses), Permission.ReadReports);
 

@@ -30,8 +30,8 @@ internal sealed class AirDaySet(QualityAreas areas, SiteDays days, AreaAir areaA
         ],
         Measures =
         [
-            Measure.Rate<Row>("good-rate", "优良天数比例", $"空气质量为优或者良的天数 ÷ 有指数的天数；{RowNote}", row => row.Good),
-            Measure.Count<Row>("good", "优良天数", "天", $"空气质量为优或者良的天数；{RowNote}", row => row.Good == true),
+            Measure.Rate<Row>("good-rate", "优良天数比例", $"空气质量为优或良的天数 ÷ 有指数的天数；{RowNote}", row => row.Good),
+            Measure.Count<Row>("good", "优良天数", "天", $"空气质量为优或良的天数；{RowNote}", row => row.Good == true),
             Measure.Count<Row>("polluted", "污染天数", "天", $"轻度污染及以上的天数；{RowNote}", row => row.Good == false),
             MeanMeasure("fine-particles", "PM2.5", AirEvaluation.FineParticles),
             MeanMeasure("particles", "PM10", AirEvaluation.Particles),

@@ -85,7 +85,7 @@ internal static class DecideSuspects
         if (site.CheckMayManage(db.Caller) is { } fault)
             return fault;
         if (matter.Decisions.FirstOrDefault(each => each.Id == request.DecisionId) is not { Undone: null } decision)
-            return Refusal.Of("suspect-undone", "没有这次核实，或者它已经撤销，请刷新页面。");
+            return Refusal.Of("suspect-undone", "未找到该核实记录，或已被撤销，请刷新页面。");
         var (reason, days) = (UserInput.Text(request.Reason), new DaySpan(decision.FirstDay, decision.LastDay));
         db.Attach(decision);
         decision.Undone = $"{db.Caller.Name}于{BeijingTime.InChinese(db.Today)}撤销：{reason}";

@@ -13,8 +13,8 @@ internal static class DeductDust
     internal sealed record Request(
         [FormField("开始日期", NotFuture = true)] DateOnly FirstDay,
         [FormField("结束日期", NotFuture = true)] DateOnly LastDay,
-        [FormField("认定依据", Hint = "总站或者省级监测机构的认定文件，随通报公开。")] string Basis,
-        [FormField("影响范围", Optional = true, Hint = "不选为整个辖区。")] string? Division = null
+        [FormField("认定依据", Hint = "总站或省级监测机构的认定文件，随通报公开。")] string Basis,
+        [FormField("影响范围", Optional = true, Hint = "不选表示整个辖区。")] string? Division = null
     );
 
     internal sealed record Entered(string Id);
@@ -31,7 +31,7 @@ internal static class DeductDust
             return Refusal.OfField("dust-days", "lastDay", why.Message);
         var code = string.IsNullOrEmpty(request.Division) ? db.Caller.DivisionCode : request.Division;
         if (code.Length != 6 || divisions.Find(code) is not { } area || !code.StartsWith(db.Caller.Division, StringComparison.Ordinal))
-            return Refusal.OfField("dust-area", "division", "请选择本辖区或者其中的市、区县。");
+            return Refusal.OfField("dust-area", "division", "请选择本辖区或其中的市、区县。");
         var stations = await db.Sites.AsNoTracking().Where(site => site.Kind == SiteKind.Air).ToListAsync(ct);
         if (
             stations
@@ -52,7 +52,7 @@ internal static class DeductDust
             ) is
             { } overlapping
         )
-            return Refusal.OfField("dust-known", "firstDay", $"{overlapping.Describe()}已经扣除，请只登记其余的日期，或者先撤销那一条。");
+            return Refusal.OfField("dust-known", "firstDay", $"{overlapping.Describe()}已经扣除，请只登记其余的日期，或先撤销原记录。");
         var period = new DustPeriod
         {
             Id = NewId.Make(),

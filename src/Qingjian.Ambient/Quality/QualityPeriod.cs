@@ -58,7 +58,7 @@ internal sealed record QualityPeriod(DateOnly From, DateOnly End, DateOnly To)
             ? isYear
                 ? Year(first.Year, last)
                 : Month(first, last)
-            : Refusal.OfField("quality-period", "period", $"请选择{FirstYear}年至{last.Year + 1}年之间的一个年份或者月份。");
+            : Refusal.OfField("quality-period", "period", $"请选择{FirstYear}年至{last.Year + 1}年之间的一个年份或月份。");
     }
 
     /// <summary>Scales a count by part / whole, rounded up and at least 1.</summary>

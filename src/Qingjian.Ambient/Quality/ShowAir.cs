@@ -128,6 +128,6 @@ internal sealed class ShowAir(QualityAreas areas, AirHours hours, SiteDays days,
             return new Chosen(area.Name, area.ListEvaluatedSites(SiteKind.Air), where.KeepDust ? area.WithoutDustDeduction() : area);
         return area.Sites.FirstOrDefault(site => site.Id == where.SiteId && site.Kind is SiteKind.Air) is { } station
             ? new Chosen(station.Name, [station])
-            : Refusal.OfField("air-station", "siteId", "本辖区没有这个空气站，请重新选择。");
+            : Refusal.OfField("air-station", "siteId", "本辖区没有该空气站，请重新选择。");
     }
 }

@@ -144,7 +144,7 @@ internal static class ShowSuspects
         return cause switch
         {
             SuspectCause.Inverted =>
-                $"PM2.5是PM10的一部分，这些小时却比PM10高出{inversionRule.Percent}%和{inversionRule.Absolute}μg/m³以上。请查看切割器、加热除湿和纸带。",
+                $"PM2.5是PM10的一部分，但这些小时的数值比PM10高出{inversionRule.Percent}%和{inversionRule.Absolute}μg/m³以上。请查看切割器、加热除湿和纸带。",
             SuspectCause.Constant =>
                 $"同一个数值连续出现（{DescribePerFactor((rule, _) => $"至少{rule.ConstantHours}小时")}），又不在检出限附近。请查看仪器和数采仪是否卡死。",
             _ =>

@@ -23,7 +23,7 @@ internal sealed class WaterMonthSet(QualityAreas areas, SiteDays days, WaterEval
         ],
         Measures =
         [
-            Measure.Rate<Row>("good-rate", "优良水体比例", $"水质优或者良好的断面月数 ÷ 有评价的断面月数；{RowNote}", row => row.Water.Good),
+            Measure.Rate<Row>("good-rate", "优良水体比例", $"水质优或良好的断面月数 ÷ 有评价的断面月数；{RowNote}", row => row.Water.Good),
             Measure.Count<Row>("count", "评价的断面月数", "个", RowNote, _ => true),
             Measure.Count<Row>("polluted", "受污染的断面月数", "个", $"轻度污染及以上；{RowNote}", row => !row.Water.Good),
         ],

@@ -32,7 +32,7 @@ internal sealed class AirTracking(AirEvaluation evaluation, QualityLaw law)
             var allowed = Math.Floor(10 * (max!.Value * (values.Count + remainingDays) - values.Sum()) / remainingDays) / 10;
             var summary = $"PM2.5至今{mean:0.0}，目标{max:0.###}μg/m³；";
             if (allowed < 0)
-                return new(TargetStanding.Missed, max, mean, expected, Say: $"{summary}其余{remainingDays}天浓度再低也不能完成。");
+                return new(TargetStanding.Missed, max, mean, expected, Say: $"{summary}其余{remainingDays}天浓度再低也无法完成目标。");
             var message = $"{summary}其余{remainingDays}天平均不得高于{allowed:0.0}，{basis}预计全年{expected:0.0}。";
             return new(expected > max ? TargetStanding.Behind : TargetStanding.OnTrack, max, mean, expected, allowed, message);
         }
@@ -61,7 +61,7 @@ internal sealed class AirTracking(AirEvaluation evaluation, QualityLaw law)
 
         TargetTrack? TrackUndecidable(decimal? targetValue, decimal? reached, int valid) =>
             targetValue is null ? new(TargetStanding.NoTarget, Target: null, reached)
-            : valid < needed ? new(TargetStanding.TooFew, targetValue, reached, Say: $"有效{valid}天，至少要{needed}天才能判断。")
+            : valid < needed ? new(TargetStanding.TooFew, targetValue, reached, Say: $"有效{valid}天，至少需{needed}天才能判断。")
             : null;
 
         (decimal Pace, string Basis) EstimatePace(List<decimal> values, List<decimal> lastYearValues) =>

@@ -21,15 +21,15 @@ internal static class DraftBulletin
         if (!QualityPeriod.Read(request.Period, db.Now).Try(out var period, out var why))
             return why;
         if (!period.Ended)
-            return Refusal.OfField("bulletin-early", "period", $"{period.Name}还没有结束，请在结束后起草通报。");
+            return Refusal.OfField("bulletin-early", "period", $"{period.Name}尚未结束，请在结束后起草通报。");
         var (division, key) = (db.Caller.DivisionCode, period.Key);
         var activeBulletins = db.Set<QualityBulletin>().Where(row => row.State != QualityBulletinState.Dropped && row.State != QualityBulletinState.Withdrawn);
         if (await activeBulletins.AnyAsync(row => row.Division == division && row.Period == key, ct))
-            return Refusal.OfField("bulletin-known", "period", $"{period.Name}已经有通报，请在“环境质量通报”中打开；要重新起草，先作废或者撤回它。");
+            return Refusal.OfField("bulletin-known", "period", $"{period.Name}已经有通报，请在“环境质量通报”中打开；如需重新起草，请先作废或撤回。");
         if (!(await ranks.BuildSheet(division, key, ct)).Try(out var figures, out why))
             return why;
         if (!figures.HasAir() && figures.Sections.Count == 0)
-            return Refusal.OfField("bulletin-empty", "period", $"{period.Name}没有可以评价的空气和地表水数据，请先补齐数据，或者核实可疑数据。");
+            return Refusal.OfField("bulletin-empty", "period", $"{period.Name}没有可评价的空气和地表水数据，请先补齐数据，或核实可疑数据。");
         var bulletin = new QualityBulletin
         {
             Id = NewId.Make(),

@@ -10,9 +10,7 @@ internal sealed class IssueBulletin : EntityAction<QualityBulletin, EmptyRequest
 
     public override Task<Refusal?> Guard(QualityBulletin entity, UnitOfWork work) =>
         Task.FromResult(
-            work.Caller.IsAmong(NameList.Split(entity.Writers))
-                ? Refusal.OfCaller("own-bulletin", "通报不能由起草人或者提交人自己签发，请由另一人签发。")
-                : null
+            work.Caller.IsAmong(NameList.Split(entity.Writers)) ? Refusal.OfCaller("own-bulletin", "通报不能由起草人或提交人自己签发，请由另一人签发。") : null
         );
 
     public override async Task<Refusal?> Execute(QualityBulletin entity, EmptyRequest request, UnitOfWork work)

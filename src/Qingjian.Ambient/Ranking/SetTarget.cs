@@ -66,7 +66,7 @@ internal static class SetTarget
     {
         var target = await db.Set<QualityTarget>().FirstOrDefaultAsync(row => row.Year == change.Year && row.Subject == change.Subject, ct);
         if (target is not null && !target.SetFrom.StartsWith(db.Caller.Division, StringComparison.Ordinal))
-            return Refusal.Of("target-from-above", "这项目标是上级下达的，请由上级调整。");
+            return Refusal.Of("target-from-above", "该项目标是上级下达的，请由上级调整。");
         if ((target?.Version ?? 0) != change.Version)
             return Refusal.ChangedByOther;
         if (target is null)

@@ -14,7 +14,7 @@ internal sealed class WaterTracking(WaterEvaluation evaluation, AmbientLaw stand
         if (level is not { } targetLevel)
             return new(TargetStanding.NoTarget, Target: null, water?.Grade.Level);
         if (water is null)
-            return new(TargetStanding.TooFew, targetLevel, SoFar: null, Say: $"至少要有{evaluation.CountNeededMonths(year)}个月的水质才能判断。");
+            return new(TargetStanding.TooFew, targetLevel, SoFar: null, Say: $"至少需{evaluation.CountNeededMonths(year)}个月的水质数据才能判断。");
         var (remainingMonths, meets) = (year.Months.Count(month => !month.Ended), water.Grade.Level <= targetLevel);
         var summary = $"水质{(remainingMonths == 0 ? "全年" : "至今")}{water.Grade.Name}，目标{evaluation.Grades(year.LawDay)[targetLevel - 1].Name}";
         if (remainingMonths == 0)
@@ -39,7 +39,8 @@ internal sealed class WaterTracking(WaterEvaluation evaluation, AmbientLaw stand
         if (unreachable.Count > 0)
             return new(TargetStanding.Missed, targetLevel, water.Grade.Level, Say: $"{summary}；其余{remainingMonths}个月{factor.Name}再低也不能完成。");
         allowed = Math.Max(0, Math.Round(allowed, factor.Decimals, isUpperLimit ? MidpointRounding.ToZero : MidpointRounding.ToPositiveInfinity));
-        var message = $"{summary}；最紧的是{factor.Name}，其余{remainingMonths}个月平均不得{(isUpperLimit ? "高" : "低")}于{allowed:0.######}{factor.Unit}。";
+        var message =
+            $"{summary}；压力最大的是{factor.Name}，其余{remainingMonths}个月平均不得{(isUpperLimit ? "高" : "低")}于{allowed:0.######}{factor.Unit}。";
         return new(standing, targetLevel, water.Grade.Level, Allowed: allowed, Say: message);
     }
 }

@@ -5,7 +5,7 @@ internal sealed class ApproveRelease(ComparePlaces compare) : EntityAction<DataR
 {
     public override async Task<Refusal?> Guard(DataRelease entity, UnitOfWork work) =>
         work.Caller.Is(entity.SubmitterId)
-            ? Refusal.OfCaller("release-own", "自己报批的不能自己批准，请由其他负责人批准。")
+            ? Refusal.OfCaller("release-own", "不能批准本人报批的事项，请由其他负责人批准。")
             : SubmitRelease.CheckExplained(entity, await compare.ListShared(entity.Division, entity.Days(), work.Cancellation));
 
     public override async Task<Refusal?> Execute(DataRelease entity, EmptyRequest request, UnitOfWork work)

@@ -16,10 +16,10 @@ internal static class DraftRelease
         if (month.Year < DaySpan.FirstYear || month >= today.AddDays(1 - today.Day))
             return Refusal.OfField("release-month", "month", "请选择已经结束的月份。");
         if (await db.Set<DataRelease>().AnyAsync(other => other.Division == division && other.Month == month && other.State != DataReleaseState.Withdrawn, ct))
-            return Refusal.OfField("release-known", "month", "这个月已经有统一发布；需要更正的，请先撤销它。");
+            return Refusal.OfField("release-known", "month", "该月已经有统一发布；如需更正，请先撤销。");
         var (since, until) = (BeijingTime.StartOf(month), BeijingTime.StartOf(month.AddMonths(1)));
         if (!await db.Values.AnyAsync(row => row.At >= since && row.At < until, ct))
-            return Refusal.OfField("release-empty", "month", "这个月没有监测数据，请先导入数据，或者另选月份。");
+            return Refusal.OfField("release-empty", "month", "该月没有监测数据，请先导入数据，或另选月份。");
         var release = new DataRelease
         {
             Id = NewId.Make(),

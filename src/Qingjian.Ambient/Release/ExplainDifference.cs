@@ -8,8 +8,8 @@ internal sealed class ExplainDifference(ComparePlaces compare) : EntityAction<Da
     internal sealed record Request(
         long Version,
         string Key,
-        [FormField("以哪个部门为准", Code = "release-holds")] string Holds,
-        [FormField("差异原因", MaxLength = 500, Hint = "方法、采样时间、位置有什么不同，与对方部门怎样核实的。")] string Reason
+        [FormField("采信部门", Code = "release-holds")] string Holds,
+        [FormField("差异原因", MaxLength = 500, Hint = "方法、采样时间、位置的差异，以及与对方部门的核实情况。")] string Reason
     ) : IRequest, IHasReason;
 
     public override async Task<Refusal?> Execute(DataRelease entity, Request request, UnitOfWork work)
@@ -18,9 +18,9 @@ internal sealed class ExplainDifference(ComparePlaces compare) : EntityAction<Da
             (await compare.ListShared(entity.Division, entity.Days(), work.Cancellation)).Find(each => each.Key == request.Key && each.Differs())
             is not { } place
         )
-            return Refusal.Of("release-no-difference", "这一项现在没有超出允许范围的差异，请刷新页面。");
+            return Refusal.Of("release-no-difference", "该项目前没有超出允许范围的差异，请刷新页面。");
         if (place.Figures.FirstOrDefault(figure => figure.SiteId == request.Holds) is not { } chosenFigure)
-            return Refusal.OfField("release-holds", "holds", "请选择以哪个部门的数据为准。");
+            return Refusal.OfField("release-holds", "holds", "请选择采信数据的部门。");
         entity.Explanations =
         [
             .. entity.Explanations.Where(each => each.Key != place.Key),

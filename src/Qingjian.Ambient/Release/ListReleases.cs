@@ -32,7 +32,7 @@ internal static class ListReleases
         ["factor"] = new("因子", line => line.Place.Factor),
         ["mean"] = new("月平均", line => (object?)line.Holds?.Mean ?? "差异待说明", 12),
         ["unit"] = new("单位", line => line.Place.Unit, 10),
-        ["department"] = new("以哪个部门为准", line => line.Holds?.Department),
+        ["department"] = new("采信部门", line => line.Holds?.Department),
         ["values"] = new("有效数据个数", line => line.Holds?.Values, 14),
         ["others"] = new(
             "其他部门",

@@ -16,7 +16,7 @@ internal sealed class SubmitRelease(ComparePlaces compare) : EntityAction<DataRe
         places.FindAll(place => ReleaseLine.Of(place, release.Explanations).Holds is null) is [var first, ..] open
             ? Refusal.Of(
                 "release-unexplained",
-                $"还有{open.Count}项部门间差异没有说明，或者说明之后数据又变了，如{first.Place}的{first.Factor}；请在核对中逐项说明。"
+                $"还有{open.Count}项部门间差异未说明，或说明之后数据又有变化，如{first.Place}的{first.Factor}；请在核对中逐项说明。"
             )
             : null;
 }

@@ -41,14 +41,14 @@ internal sealed class UndoValues(AmbientDb db) : UndoRule
         {
             var day = BeijingTime.DayOf(values.At);
             if (traces.Find(each => each.SiteId == values.SiteId && each.FromAt <= values.At && values.At < each.UntilAt) is { } trace)
-                record.KeepBecause($"{trace.Number}据此溯源；数据有误的请在点位的页面上审核为无效。", SourceTrace.Pages + trace.Id);
+                record.KeepBecause($"{trace.Number}据此溯源；如数据有误，请在点位的页面上审核为无效。", SourceTrace.Pages + trace.Id);
             else if (
                 releases.Find(each =>
                     each.Month == day.AddDays(1 - day.Day) && values.Division.StartsWith(DivisionScope.Prefix(each.Division), StringComparison.Ordinal)
                 ) is
                 { } release
             )
-                record.KeepBecause($"已经计入“{release.Title}”并发布；请先撤销那次发布，再撤销一次。", $"/data-releases/{release.Id}");
+                record.KeepBecause($"已经计入“{release.Title}”并发布；请先撤销该次发布，再撤销导入。", $"/data-releases/{release.Id}");
         }
     }
 }

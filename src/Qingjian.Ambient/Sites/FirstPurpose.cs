@@ -26,7 +26,7 @@ internal sealed class FirstPurpose(AmbientDb db, StationReviewLaw law)
     {
         site.Presumed = from is null ? Presume(site) : SitePurpose.None;
         if (stated is not { } purpose)
-            return from is null ? null : Refusal.OfField("site-purpose", "purpose", "填写了起始日期的，请同时选择评价用途。");
+            return from is null ? null : Refusal.OfField("site-purpose", "purpose", "如填写了起始日期，请同时选择评价用途。");
         site.Purposes = [new(purpose, from, "登记时填写", db.Caller.Name, db.Now)];
         return site.ValidatePurpose(db.Caller, purpose, from);
     }

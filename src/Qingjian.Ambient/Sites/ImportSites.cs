@@ -53,25 +53,25 @@ internal sealed class ImportSites(AmbientDb db, IDivisions divisions, FirstPurpo
             {
                 Also = ["站点编码", "断面编码", "点位编号", "站点编号", "编码"],
             },
-            new(Title, "站点、断面、监测井或者地块的名称。", Required: true, Width: 24) { Also = ["点位名称", "站点名称", "断面名称"] },
-            new(Kind, "监测什么。", Required: true, Choices: Cells.Words(Kinds), Width: 12) { Also = ["监测要素", "点位类型", "站点类型"] },
-            new(Level, "由哪一级负责。", Required: true, Choices: Cells.Words(Levels), Width: 10) { Also = ["控制级别", "点位级别", "断面属性", "级别"] },
-            new(Division, "县（市、区）的名称或者6位代码。", Required: true, Width: 14) { Also = ["区县", "县区", "所属区县", "行政区"] },
-            new(Longitude, "十进制度或者度分秒，CGCS2000。", Required: true, Example: "109.9334", Width: 14) { Also = ["东经"] },
-            new(Latitude, "十进制度或者度分秒，CGCS2000。", Required: true, Example: "33.9392", Width: 14) { Also = ["北纬"] },
-            new(Department, "不填为生态环境。", Example: "水利", Width: 12) { Also = ["部门", "所属部门"] },
+            new(Title, "站点、断面、监测井或地块的名称。", Required: true, Width: 24) { Also = ["点位名称", "站点名称", "断面名称"] },
+            new(Kind, "监测要素。", Required: true, Choices: Cells.Words(Kinds), Width: 12) { Also = ["监测要素", "点位类型", "站点类型"] },
+            new(Level, "负责的层级。", Required: true, Choices: Cells.Words(Levels), Width: 10) { Also = ["控制级别", "点位级别", "断面属性", "级别"] },
+            new(Division, "县（市、区）的名称或6位代码。", Required: true, Width: 14) { Also = ["区县", "县区", "所属区县", "行政区"] },
+            new(Longitude, "十进制度或度分秒，CGCS2000。", Required: true, Example: "109.9334", Width: 14) { Also = ["东经"] },
+            new(Latitude, "十进制度或度分秒，CGCS2000。", Required: true, Example: "33.9392", Width: 14) { Also = ["北纬"] },
+            new(Department, "不填默认为生态环境。", Example: "水利", Width: 12) { Also = ["部门", "所属部门"] },
             new(Keeper, "对数据负责的单位。", Width: 28) { Also = ["监测单位", "运维单位"] },
-            new(Method, "仪器原理或者方法标准。", Width: 30) { Also = ["分析方法", "方法"] },
+            new(Method, "仪器原理或方法标准。", Width: 30) { Also = ["分析方法", "方法"] },
             new(Zone, "声环境和土壤点位填写，据此选用限值。", Choices: Cells.Words(Zones), Width: 18)
             {
                 Also = ["功能区类别", "声功能区", "用地类型", "土地利用类型"],
             },
             new(Lake, "地表水点位在湖泊、水库的填是。", Choices: Cells.YesNo, Width: 8) { Also = ["是否湖库"] },
-            new(Purpose, "空气站和地表水断面计入哪一级的评价；新点位不填的，按名称和监测方法推定。", Choices: Cells.Words(Purposes), Width: 18)
+            new(Purpose, "空气站和地表水断面计入哪一级的评价；新点位不填时，按名称和监测方法推定。", Choices: Cells.Words(Purposes), Width: 18)
             {
                 Also = ["点位用途", "点位功能", "点位性质"],
             },
-            new(Since, "评价用途从哪一天起算；不填为一直如此。", Width: 16),
+            new(Since, "评价用途的起始日期；不填表示始终适用。", Width: 16),
         ]);
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
@@ -90,7 +90,7 @@ internal sealed class ImportSites(AmbientDb db, IDivisions divisions, FirstPurpo
                 cells.AddFault(Code, $"与{placeByCode[code]}的编码重复。");
             if (existing?.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal) == false)
             {
-                cells.AddFault(Code, "这个编码已由其他地区登记，请换一个编码。");
+                cells.AddFault(Code, "该编码已由其他地区登记，请更换编码。");
                 existing = null;
             }
             var request = ReadRequest(cells, code, existing);
@@ -106,7 +106,7 @@ internal sealed class ImportSites(AmbientDb db, IDivisions divisions, FirstPurpo
             if (existing is null)
                 return CheckNewSite(cells, request);
             if ((request.Kind, request.Division) != (existing.Kind, existing.Division))
-                cells.AddFault(Code, "已登记点位的要素和所在区县不能更改；请停用它，另用新编码登记。");
+                cells.AddFault(Code, "已登记点位的要素和所在区县不能更改；请停用后另用新编码登记。");
             List<CellChange> differences =
             [
                 .. FormatCells(existing)
@@ -128,7 +128,7 @@ internal sealed class ImportSites(AmbientDb db, IDivisions divisions, FirstPurpo
             else if (existing.CheckMayHandOver(db.Caller, request.ToSite().Department, siteByCode.Values.Select(site => site.Division)) is { } handoverRefusal)
                 cells.AddFault(Department, handoverRefusal.Message);
             else if (!changes && differences.Count > 0)
-                cells.AddFault(Code, "这个点位已经登记，内容不同；要按文件更改，请勾选“更改已登记的内容”。");
+                cells.AddFault(Code, "该点位已经登记，内容不同；如需按文件更改，请勾选“更改已登记的内容”。");
             return cells.ToCheckedRow(Titles, () => UpdateSite(existing.Id, request, entry, ct)) with { Changes = differences };
         }
     }
@@ -145,7 +145,7 @@ internal sealed class ImportSites(AmbientDb db, IDivisions divisions, FirstPurpo
         if (cells.IsGood && purposes.AssignPurpose(site, request.Purpose, request.PurposeFrom) is { } refusal)
             cells.AddFault(refusal);
         if (cells.IsGood && site.ToPurposeHistory().Presumed is { } presumed)
-            cells.ReportFilled(Purpose, presumed.InChinese(), "没有填写，按名称和监测方法推定。");
+            cells.ReportFilled(Purpose, presumed.InChinese(), "未填写，按名称和监测方法推定。");
         return cells.ToCheckedRow(Titles, () => Task.FromResult<AuditRecord?>(Add(site)));
     }
 
@@ -158,7 +158,7 @@ internal sealed class ImportSites(AmbientDb db, IDivisions divisions, FirstPurpo
         if (history.PurposeOn(day) == purpose)
         {
             if (request.PurposeFrom is not null && request.PurposeFrom != history.EntryOn(day)?.From)
-                cells.Note(Since, "这一天已经是这个用途，不改动；要推迟起始日期，请在点位的页面上更正。");
+                cells.Note(Since, "该日已经是该用途，不改动；如需推迟起始日期，请在点位的页面上更正。");
             return null;
         }
         if (

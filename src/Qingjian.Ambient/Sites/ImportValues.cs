@@ -46,16 +46,16 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
             .ToHashSet();
         return
         [
-            new(Place, "已登记点位的编码或者名称。", Required: true, Width: 22)
+            new(Place, "已登记点位的编码或名称。", Required: true, Width: 22)
             {
                 Also = ["点位编码", "点位名称", "点位编号", "监测点位", "采样点位", "站点", "站点编码", "站点名称", "断面", "断面名称", "断面编码", "station"],
                 Offers = await open.Select(site => site.Code + " " + site.Name).Take(MaxOffered).ToListAsync(ct),
             },
-            new(At, "日期和时刻；手工采样可以只写日期。年、月、日分列的表，这里对应“日”。", Required: true, Example: "2026-03-01 13:00", Width: 18)
+            new(At, "日期和时刻；手工采样可以只写日期。年、月、日分列的表，此处对应“日”。", Required: true, Example: "2026-03-01 13:00", Width: 18)
             {
                 Also = ["时间", "数据时间", "日期", "监测日期", "采样时间", "采样日期", "时段开始", "datetime", "date", "time", "日", "day"],
             },
-            new(ClockTime, "日期和时刻分成两列的表才用，如1、13:00。", Width: 10)
+            new(ClockTime, "日期和时刻分成两列的表使用，如1、13:00。", Width: 10)
             {
                 Also = ["小时", "时", "时次", "hour", "时间", "采样时间", "日期", "监测日期", "采样日期", "time", "date"],
             },
@@ -68,23 +68,23 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
                 Width: 12
             ),
             new(Flag, "整行数据的标记；不填、N、正常、有效以外的不参与评价。", Width: 10) { Also = ["标记", "标识", "数据标识"] },
-            new(Factor, "每个因子一行的表才填，名称或者编码。", Width: 12) { Also = ["因子", "监测项目", "检测项目", "分析项目", "项目", "污染物", "指标"] },
+            new(Factor, "每个因子一行的表填写，名称或编码。", Width: 12) { Also = ["因子", "监测项目", "检测项目", "分析项目", "项目", "污染物", "指标"] },
             new(Value, "监测因子一列所写因子的数值。", Width: 10)
             {
                 Also = ["数值", "浓度", "结果", "监测结果", "检测结果", "测定值"],
                 Measured = true,
                 Series = new(heading => ReadSiteHeading(heading, siteKeys)) { Leads = true, Subject = Place },
             },
-            new(Unit, "监测值的单位；不填按该因子一列的单位。", Width: 10) { Also = ["计量单位", "浓度单位"] },
-            .. network.Factors.Select(factor => new TemplateColumn(TitleOf(factor), "缺测留空；低于检出限的写成<0.01、0.01L或者ND。", Width: 16)
+            new(Unit, "监测值的单位；不填时按该因子一列的单位。", Width: 10) { Also = ["计量单位", "浓度单位"] },
+            .. network.Factors.Select(factor => new TemplateColumn(TitleOf(factor), "缺测留空；低于检出限的写成<0.01、0.01L或ND。", Width: 16)
             {
                 Also = [factor.Code, .. factor.Names ?? [], .. (factor.Names ?? []).Append(factor.Name).Select(name => $"{name}浓度")],
                 Measured = true,
                 Units = factor.ListUnits(),
                 Most = factor.ListUnits().Count > 1 ? factor.Most : null,
             }),
-            new(Year, "年、月、日分列的表才用，如2026。", Width: 8) { Also = ["年", "year"] },
-            new(Month, "年、月、日分列的表才用，如3。", Width: 8) { Also = ["月", "month"] },
+            new(Year, "年、月、日分列的表使用，如2026。", Width: 8) { Also = ["年", "year"] },
+            new(Month, "年、月、日分列的表使用，如3。", Width: 8) { Also = ["月", "month"] },
         ];
     }
 
@@ -120,7 +120,7 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
             if (rowValues.FindAll(each => !placeByValue.TryAdd((site.Id, period, at, each.Code), row.DescribePlace())) is [var duplicate, ..])
                 cells.AddFault(duplicate.Title, $"与{placeByValue[(site.Id, period, at, duplicate.Code)]}是同一个点位、同一个时间的同一个因子。");
             if (rowValues.Count == 0)
-                cells.Note(At, "这一行没有数值，不写入。");
+                cells.Note(At, "该行没有数值，不写入。");
             var storedRow = await FindStoredValues(site, period, at);
             // An export shows a value as the review left it, so an identical value is not a change.
             var newValues = rowValues.FindAll(each =>
@@ -140,7 +140,7 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
             if (replaced.Count > 0 && site.CheckMayCorrect(db.Caller) is { } levelRefusal)
                 cells.AddFault(At, levelRefusal.Message);
             else if (!changes && replaced.Count > 0)
-                cells.AddFault(At, "这个时间已经有数据，数值不同；要按文件更改，请勾选“更改已登记的内容”。");
+                cells.AddFault(At, "该时间已经有数据，数值不同；如需按文件更改，请勾选“更改已登记的内容”。");
             return cells.ToCheckedRow(Titles, StoreRow) with { Changes = newValues.Count > 0 && replaced.Count == 0 ? null : replaced };
 
             // The import's own audit record covers all its rows.
@@ -192,8 +192,8 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
             Place,
             found,
             each => $"{each.Code} {each.Name}",
-            "有几个点位叫这个名称。",
-            found.Count > 1 ? $"有{found.Count}个点位叫“{typed}”，请改填点位编码。" : $"没有“{typed}”这个{kind.InChinese()}点位，请核对，或者先登记点位。"
+            "存在多个同名点位。",
+            found.Count > 1 ? $"有{found.Count}个点位名为“{typed}”，请改填点位编码。" : $"没有名为“{typed}”的{kind.InChinese()}点位，请核对，或先登记点位。"
         );
     }
 
@@ -220,12 +220,12 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
         if (period is SitePeriod.Hour && clock.TimeOfDay == TimeSpan.Zero)
         {
             if (hour.Length == 0 && !UserInput.HasTimeOfDay(typed))
-                cells.AddFault(At, "小时值请写明时刻；日均值不能作为小时值导入。");
+                cells.AddFault(At, "小时值请填写时刻；日均值不能作为小时值导入。");
             else if (hoursBack == 0 && (hour.StartsWith("24", StringComparison.Ordinal) || typed == "24" || EndsDay(typed)))
-                cells.AddFault(Meaning, "表里有24时，说明它按小时结束标记；请把整张表的时间含义改为小时结束，不要只收下其余各行。");
+                cells.AddFault(Meaning, "表中有24时，说明其按小时结束标记；请将整张表的时间含义改为小时结束，请勿仅导入其余各行。");
         }
         if (hoursBack > 0)
-            cells.ReportStored(At, FormattableString.Invariant($"{clock.AddHours(-hoursBack):yyyy-MM-dd HH:mm}"), "按小时结束标记的，记为这个小时开始的时刻。");
+            cells.ReportStored(At, FormattableString.Invariant($"{clock.AddHours(-hoursBack):yyyy-MM-dd HH:mm}"), "按小时结束标记的，记为该小时开始的时刻。");
         return (period, BeijingTime.InstantOf(clock).AddHours(-hoursBack));
 
         static bool EndsDay(string text) =>
@@ -240,12 +240,12 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
         if (cells.Optional(Factor) is not { } name)
         {
             if (cells.Text(Value).Length > 0)
-                cells.AddFault(Factor, "请填写这个数值是哪个因子的。");
+                cells.AddFault(Factor, "请填写该数值对应的因子。");
         }
         else if ((FindFactor(network, name) ?? FindFactor(network, UserInput.ToHalfWidth(name).Split('(')[0])) is { } named)
             valueColumns.Add((Value, named, cells.Optional(Unit) ?? Amounts.ExtractUnit(name)));
         else
-            cells.AddFault(Factor, $"这类点位没有“{name}”这个因子，请核对名称，或者删去这一行。");
+            cells.AddFault(Factor, $"该类点位没有因子“{name}”，请核对名称，或删去该行。");
         var flag = UserInput.NameKey(cells.Text(Flag));
         return
         [

@@ -14,7 +14,7 @@ internal static class RegisterSite
         [FormField("经度")] double Longitude,
         [FormField("纬度")] double Latitude,
         [FormField("监测部门", Picker = Picker.Unit, MaxLength = 30)] string Department = Site.OwnDepartment,
-        [FormField("在湖泊或者水库（总磷按湖库限值）", Optional = true)] bool Lake = false,
+        [FormField("在湖泊或水库（总磷按湖库限值）", Optional = true)] bool Lake = false,
         [FormField("责任单位", Picker = Picker.Unit, MaxLength = 60, Optional = true)] string Keeper = "",
         [FormField("监测方法", Optional = true)] string Method = "",
         [FormField("声功能区", Optional = true, Example = "不选则不评价")] SiteZone? Zone = null,
@@ -44,7 +44,7 @@ internal static class RegisterSite
                         or
                         (SiteKind.Soil, >= SiteZone.Paddy and <= SiteZone.OtherLand)
                 ? null
-                : Refusal.OfField("site-zone", "zone", "声环境点位请选声功能区，土壤点位请选用地类型，其他点位不填。");
+                : Refusal.OfField("site-zone", "zone", "声环境点位请选择声功能区，土壤点位请选用地类型，其他点位不填。");
         }
 
         public Site ToSite() =>
@@ -80,7 +80,7 @@ internal static class RegisterSite
             return fault;
         var site = request.ToSite();
         if (await db.Sites.IgnoreQueryFilters().AnyAsync(other => other.Code == site.Code, ct))
-            return Refusal.OfField("site-known", "code", $"点位编码{site.Code}已经登记，请换一个编码。");
+            return Refusal.OfField("site-known", "code", $"点位编码{site.Code}已经登记，请更换编码。");
         await purposes.Load(ct);
         if (purposes.AssignPurpose(site, request.Purpose, request.PurposeFrom) is { } refusal)
             return refusal;

@@ -36,7 +36,7 @@ internal static class ReviewValues
             changed += values.Count;
         }
         if (changed == 0)
-            return Refusal.OfField("site-review-none", "from", $"这段时间里所选因子没有{(request.Valid ? "审核无效" : "有效")}的数值，请核对时间和因子。");
+            return Refusal.OfField("site-review-none", "from", $"该时段所选因子没有{(request.Valid ? "审核无效" : "有效")}的数值，请核对时间和因子。");
         var (kind, word) = request.Valid ? ("site.restore", "恢复有效") : ("site.void", "判为无效");
         await db.Commit(new AuditRecord(kind, "site", site.Id, $"{site.Name}的{changed}个数值{word}") { Reason = reason }, ct);
         return new Reviewed(changed);

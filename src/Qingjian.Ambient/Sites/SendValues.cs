@@ -47,11 +47,11 @@ internal static class SendValues
         if (request.Rows is not { Count: > 0 and <= MaxRows } rows)
             return Refusal.OfField("site-rows", "rows", $"每次请发送1至{MaxRows}条数据。");
         if (!Enum.IsDefined(request.Period))
-            return Refusal.OfField("site-period", "period", "数据类型应为hour或者sample。");
+            return Refusal.OfField("site-period", "period", "数据类型应为hour或sample。");
         if (rows.Any(row => row?.Values is not { Count: > 0 }))
-            return Refusal.OfField("site-empty-row", "rows", "有一条数据没有数值，请去掉它。");
+            return Refusal.OfField("site-empty-row", "rows", "有一条数据没有数值，请删除该条数据。");
         return rows.SelectMany(row => row.Values.Keys).Except(network.Factors.Select(factor => factor.Code)).FirstOrDefault() is { } code
-            ? Refusal.OfField("site-factor", "rows", $"这类点位没有因子{code}，请核对编码。")
+            ? Refusal.OfField("site-factor", "rows", $"该类点位没有因子{code}，请核对编码。")
             : null;
     }
 }

@@ -39,7 +39,7 @@ internal static class SetLogger
             // Another process of the installation may have registered this MN a moment ago.
             await stations.Refresh(ct);
             if (stations.Find(mn) is { } other && other.MonitorId != site.Id)
-                return Refusal.OfField("site-mn-known", "mn", $"MN {mn}已登记在企业或者其他点位，同一MN不能重复登记，请核对设备。");
+                return Refusal.OfField("site-mn-known", "mn", $"MN {mn}已登记在企业或其他点位，同一MN不能重复登记，请核对设备。");
             if (mn != site.Mn)
                 audit.Publish(new MonitorRegistered(site.Id, mn));
             (site.Mn, site.LabelsEnd, site.SentIn) = (mn, request.LabelsEnd, request.Units ?? new Dictionary<string, string>());
@@ -53,13 +53,13 @@ internal static class SetLogger
     private static Refusal? ValidateLogger(string mn, string? password, Request request, Site site, SiteLaw.Network network)
     {
         if (network.SystemType is null)
-            return Refusal.Of("site-no-logger", "HJ 212没有这类点位的系统编码，数据请用文件或者接口报送。");
+            return Refusal.Of("site-no-logger", "HJ 212没有该类点位的系统编码，数据请用文件或接口报送。");
         if (!FitsHeader(mn, LongestMn))
-            return Refusal.OfField("site-mn", "mn", $"MN应与报文中的写法一致：最多{LongestMn}位字母、数字或者符号，不含逗号、分号和&。");
+            return Refusal.OfField("site-mn", "mn", $"MN应与报文中的写法一致：最多{LongestMn}位字母、数字或符号，不含逗号、分号和&。");
         if (password is null ? site.SealedPassword is null : password.Length == 0 || !FitsHeader(password, LongestPassword))
-            return Refusal.OfField("site-password", "password", $"请按报文填写访问密码（PW）：最多{LongestPassword}位字母、数字或者符号，不含逗号、分号和&。");
+            return Refusal.OfField("site-password", "password", $"请按报文填写访问密码（PW）：最多{LongestPassword}位字母、数字或符号，不含逗号、分号和&。");
         return request.Units?.FirstOrDefault(pair => network.Find(pair.Key)?.ListUnits().Contains(pair.Value) != true).Key is { } code
-            ? Refusal.OfField("site-unit", "units", $"因子{code}没有这个单位，请从列表中选择。")
+            ? Refusal.OfField("site-unit", "units", $"因子{code}没有该单位，请从列表中选择。")
             : null;
     }
 

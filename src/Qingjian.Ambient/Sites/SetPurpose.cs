@@ -9,9 +9,9 @@ internal static class SetPurpose
 
     internal sealed record Request(
         IReadOnlyList<string> SiteIds,
-        [FormField("评价用途", Hint = "前两种计入排名和考核，其余的只看本站数据。")] SitePurpose Purpose,
+        [FormField("评价用途", Hint = "前两种计入排名和考核，其余的仅显示本站数据。")] SitePurpose Purpose,
         [FormField("依据", Example = "例如：省厅点位批复的文号")] string Basis,
-        [FormField("起始日期", Optional = true, Hint = "不填为从一开始就如此，以往的排名随之重算。")] DateOnly? From = null
+        [FormField("起始日期", Optional = true, Hint = "不填表示始终适用，以往的排名随之重算。")] DateOnly? From = null
     );
 
     /// <param name="Entry">The entry's zero-based index among the site's entries.</param>
@@ -56,7 +56,7 @@ internal static class SetPurpose
     )
     {
         if (site.Purposes.ElementAtOrDefault(request.Entry) is not { Withdrawn: null } entry)
-            return Refusal.Of("site-purpose-gone", "没有这条设定，或者它已经撤回，请刷新页面。");
+            return Refusal.Of("site-purpose-gone", "未找到该设定，或已被撤回，请刷新页面。");
         if (CheckMaySet(site, entry, db, await ListSiteDivisions(db, ct)) is { } why)
             return why;
         var reason = UserInput.Text(request.Reason);

@@ -56,7 +56,7 @@ internal sealed class Site : IDivisionScoped, IVersioned
 
     /// <summary>A county may fill gaps at a higher-level site, but may not replace its values.</summary>
     public Refusal? CheckMayCorrect(Caller caller) =>
-        CheckMayManage(caller) is null ? null : Refusal.Of("site-level", $"{Name}是{Level.InChinese()}点位，已有的数值请由上级更正；这里只能补报还没有的。");
+        CheckMayManage(caller) is null ? null : Refusal.Of("site-level", $"{Name}是{Level.InChinese()}点位，已有的数值请由上级更正；此处只能补报缺少的数值。");
 
     /// <summary>Other departments measure by their own methods, so their sites never count for an area.</summary>
     public PurposeHistory ToPurposeHistory() => new(Kind is SiteKind.Air or SiteKind.Water && Department == OwnDepartment ? Presumed : null, Purposes);
@@ -65,7 +65,7 @@ internal sealed class Site : IDivisionScoped, IVersioned
     public Refusal? ValidatePurpose(Caller caller, SitePurpose purpose, DateOnly? from)
     {
         if (ToPurposeHistory().Presumed is null)
-            return Refusal.OfField("site-purpose-kind", "purpose", $"{Name}不是生态环境部门的空气站或者地表水断面，请不要为它填写评价用途。");
+            return Refusal.OfField("site-purpose-kind", "purpose", $"{Name}不是生态环境部门的空气站或地表水断面，请勿填写评价用途。");
         if (!Enum.IsDefined(purpose))
             return Refusal.OfField("site-purpose", "purpose", "请从列表中选择评价用途。");
         if (from?.Year is < DaySpan.FirstYear or > 2200)
@@ -91,7 +91,7 @@ internal sealed class Site : IDivisionScoped, IVersioned
     /// <summary>A purpose without a start day would not override a purpose that has one, so it would change nothing today.</summary>
     public Refusal? CheckStartDay(DateOnly? from, DateOnly today) =>
         from is null && ToPurposeHistory().EntryOn(today)?.From is not null
-            ? Refusal.OfField("site-purpose-day", "from", $"{Name}现在的用途有起始日期，请填写新用途从哪一天起算，或者先撤回那一条。")
+            ? Refusal.OfField("site-purpose-day", "from", $"{Name}的现有用途设有起始日期，请填写新用途的起始日期，或先撤回原设定。")
             : null;
 
     public AmbientSite ToAmbientSite(DateOnly today) =>

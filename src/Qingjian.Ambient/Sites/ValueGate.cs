@@ -7,10 +7,10 @@ internal sealed class ValueGate(AmbientDb db)
 {
     /// <summary>Checks that the site accepts a value for this time.</summary>
     public Refusal? CheckAccepts(Site site, SitePeriod period, DateTimeOffset at) =>
-        site.Closed ? Refusal.Of("site-closed", $"点位{site.Name}已经停用，不再接收数据；仍在监测的请先恢复使用。")
+        site.Closed ? Refusal.Of("site-closed", $"点位{site.Name}已经停用，不再接收数据；如仍在监测，请先恢复使用。")
         : at.Year < DaySpan.FirstYear || at.Year > db.Now.Year + 1 ? Refusal.OfField("site-year", "rows", $"时间的年份是{at.Year}，请核对。")
         : at > db.Now || (period is SitePeriod.Hour && at.UtcTicks % TimeSpan.TicksPerHour != 0)
-            ? Refusal.OfField("site-time", "rows", $"时间{BeijingTime.ClockOf(at):yyyy-MM-dd HH:mm}还没有到，或者不是整点，请改正。")
+            ? Refusal.OfField("site-time", "rows", $"时间{BeijingTime.ClockOf(at):yyyy-MM-dd HH:mm}尚未到，或不是整点，请改正。")
         : null;
 
     /// <summary>Stores the new values of each entry under the start of its period.</summary>

@@ -73,7 +73,7 @@ internal static partial class ValueText
         if (value.Flaw is null)
             return AcceptValue(read.Bound == Bound.Exact ? value : value with { Sent = text }, read.Bound);
         if (number >= 0 && number is not (999 or 999.9m) && !FactorRule.IsFiller(number))
-            return ReportError($"{factor.Name}不可能是{value.Number ?? number}{factor.Unit}，请核对数值和表头的单位。表头没写单位的，可在列对应里选择。");
+            return ReportError($"{factor.Name}不可能是{value.Number ?? number}{factor.Unit}，请核对数值和表头的单位。如表头未注明单位，可在列对应中选择。");
         return KeepUncounted(storedValue: null, "缺测", $"不是{factor.Name}的测值。");
 
         SiteValue AcceptValue(SiteValue counted, Bound bound)

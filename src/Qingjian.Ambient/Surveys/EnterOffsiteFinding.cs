@@ -26,13 +26,13 @@ internal static class EnterOffsiteFinding
     )
     {
         if (await sources.FindEnterprise(request.EnterpriseId, ct) is not { } source)
-            return Refusal.OfField("offsite-source", "enterpriseId", "没有找到这家企业，或不在您的管辖范围内，请重新选择。");
+            return Refusal.OfField("offsite-source", "enterpriseId", "未找到该企业，或不在您的管辖范围内，请重新选择。");
         if (request.FoundAt > db.Now || request.FoundAt.Year < 2000)
-            return Refusal.OfField("offsite-time", "foundAt", "发现时间晚于现在，或者年份不对，请改正。");
+            return Refusal.OfField("offsite-time", "foundAt", "发现时间晚于当前时间，或年份不正确，请改正。");
         List<string> ids = [.. (request.FileIds ?? []).Distinct()];
         var pictures = await files.Find(ids, ct);
         if (pictures.Count != ids.Count)
-            return Refusal.OfField("file-unknown", "fileIds", "有附件没有找到，请重新上传。");
+            return Refusal.OfField("file-unknown", "fileIds", "部分附件未找到，请重新上传。");
         var finding = OffsiteFinding.Create(source, request.Kind, request.Element, request.FoundAt, UserInput.Text(request.Text), db);
         finding.FileIds = ids;
         var work = workflow.BeginCreate(finding, "enter", "登记", ct).WithReason(finding.Text);

@@ -61,7 +61,7 @@ internal static class EnterSurvey
         if (request is { Factors: { } factors, Rows: { } rows, FileIds: null or [] })
             return new TrackRows(factors, rows, []);
         if (file is null)
-            return Refusal.Of("survey-file", "请上传一个数据文件；几次走航请分别登记。");
+            return Refusal.Of("survey-file", "请上传一个数据文件；多次走航请分别登记。");
         using var content = files.Open(file);
         return TrackFile.Read(content, request.Columns);
     }

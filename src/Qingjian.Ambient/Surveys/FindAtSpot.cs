@@ -20,17 +20,17 @@ internal static class FindAtSpot
         if (await db.Surveys.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } survey)
             return Refusal.NotFound;
         if (survey.State is SurveyState.Withdrawn)
-            return Refusal.Of("survey-withdrawn", "这次走航已经作废，请用有效的走航登记发现。");
+            return Refusal.Of("survey-withdrawn", "本次走航已经作废，请用有效的走航登记发现。");
         var surveyTrack = await db.Set<SurveyTrack>().AsNoTracking().SingleAsync(each => each.Id == id, ct);
         if (
             surveyTrack.Spots.FirstOrDefault(each => each.Number == request.Spot) is not { } spot
             || spot.Sources.FirstOrDefault(each => each.EnterpriseId == request.EnterpriseId) is not { } matched
             || await sources.FindEnterprise(matched.EnterpriseId, ct) is not { } source
         )
-            return Refusal.Of("survey-source", "这处高值区没有这个来源，或者它不在您的管辖范围内，请刷新后重新选择。");
+            return Refusal.Of("survey-source", "该高值区没有该来源，或其不在您的管辖范围内，请刷新后重新选择。");
         await db.ClaimUnique(["survey finding", id, $"{spot.Number}", source.Id], ct);
         if (await db.OffsiteFindings.AnyAsync(each => each.SurveyId == id && each.Spot == spot.Number && each.EnterpriseId == source.Id, ct))
-            return Refusal.Of("offsite-known", "这条发现已经登记，请刷新后打开它。");
+            return Refusal.Of("offsite-known", "该条发现已经登记，请刷新后打开。");
         var unit = surveyTrack.Track.Columns.First(column => column.Name == spot.Factor).Unit;
         var finding = OffsiteFinding.Create(
             source,

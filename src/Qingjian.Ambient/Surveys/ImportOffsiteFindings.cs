@@ -22,11 +22,11 @@ internal sealed class ImportOffsiteFindings(AmbientDb db, ISources sources, IEle
 
     public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
-            new(Owners.EnterpriseTitle, "统一社会信用代码或者全称。", Required: true, Width: 34) { Also = Owners.EnterpriseHeadings },
-            new(Kind, "怎样发现的。", Required: true, Choices: Cells.Words(Kinds), Width: 12) { Also = ["发现方式", "监管手段", "类型", "来源"] },
+            new(Owners.EnterpriseTitle, "统一社会信用代码或全称。", Required: true, Width: 34) { Also = Owners.EnterpriseHeadings },
+            new(Kind, "发现方式。", Required: true, Choices: Cells.Words(Kinds), Width: 12) { Also = ["发现方式", "监管手段", "类型", "来源"] },
             new(Element, "不填时，用水记为水，其余记为其他。", Choices: Cells.Words(Elements), Width: 12) { Also = ["要素"] },
             new(FoundTime, "只有日期的记为当天零时。", Required: true, Example: "2026-12-01 09:30") { Also = ["发现日期", "时间", "日期", "影像时间"] },
-            new(Text, "发现了什么。", Required: true, Width: 60) { Also = ["问题描述", "异常情况", "发现的问题", "描述", "内容"] },
+            new(Text, "发现的情况。", Required: true, Width: 60) { Also = ["问题描述", "异常情况", "发现的问题", "描述", "内容"] },
         ]);
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
@@ -43,18 +43,18 @@ internal sealed class ImportOffsiteFindings(AmbientDb db, ISources sources, IEle
             var cells = new Cells(columns, row);
             var (source, kind) = (owners.FindEnterprise(cells), cells.Choice(Kind, Kinds, default));
             var element = cells.Choice(Element, Elements, kind is OffsiteKind.WaterUse ? OffsiteElement.Water : OffsiteElement.Other);
-            cells.ReportFilled(Element, element.InChinese(), "没有填写，按手段。");
+            cells.ReportFilled(Element, element.InChinese(), "未填写，按手段。");
             var text = cells.ReadLines(Text, EnterOffsiteFinding.MaxText);
             foreach (var empty in columns.Skip(1).Where(column => column.Required && cells.Text(column.Title).Length == 0))
                 cells.AddFault(empty.Title, $"请填写{empty.Title}。");
             var at = cells.Moment(FoundTime) is { } clock ? BeijingTime.InstantOf(clock) : default;
             if (at > db.Now)
-                cells.AddFault(FoundTime, "发现时间不能晚于现在。");
+                cells.AddFault(FoundTime, "发现时间不能晚于当前时间。");
             if (source is not null && existingKeys.Contains(KeyOf(source.Id, at, text)))
-                cells.MarkKnown(Text, "这条发现已经登记。");
+                cells.MarkKnown(Text, "该条发现已经登记。");
             else if (source is not null && !placeByKey.TryAdd(KeyOf(source.Id, at, text), row.DescribePlace()))
-                cells.AddFault(Text, $"这条发现已经登记在{placeByKey[KeyOf(source.Id, at, text)]}。");
-            cells.ReportFilled(Element, element.InChinese(), "没有填写，按手段。");
+                cells.AddFault(Text, $"该条发现已经登记在{placeByKey[KeyOf(source.Id, at, text)]}。");
+            cells.ReportFilled(Element, element.InChinese(), "未填写，按手段。");
             return ValueTask.FromResult(cells.ToCheckedRow(new Dictionary<string, string>(), () =>
                 {
                     workflow.AddNew(OffsiteFinding.Create(source!, kind, element, at, text, db), "enter", "导入", reason: text);

@@ -18,7 +18,7 @@ internal sealed class OffsiteSet(AmbientDb db) : IDataset
         ],
         Measures =
         [
-            Measure.Count<Row>("count", "登记的非现场发现", "条", "登记或者导入的非现场发现，不含用电监控自动发现的", _ => true),
+            Measure.Count<Row>("count", "登记的非现场发现", "条", "登记或导入的非现场发现，不含用电监控自动发现的", _ => true),
             Measure.Rate<Row>("confirmed-rate", "非现场发现查实率", "查实的发现 ÷ 已有现场核查结果的发现", row =>
                 row.State == OffsiteState.Confirmed || row.State == OffsiteState.Unfounded ? row.State == OffsiteState.Confirmed : null
             ),

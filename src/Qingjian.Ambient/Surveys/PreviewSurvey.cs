@@ -30,7 +30,7 @@ internal static class PreviewSurvey
     public static async Task<Outcome<View>> Handle(Request request, AmbientDb db, FileStore files, CancellationToken ct)
     {
         if (await files.Find([request.FileId], ct) is not [var file])
-            return Refusal.Of("survey-file", "没有找到这个文件，请重新上传。");
+            return Refusal.Of("survey-file", "未找到该文件，请重新上传。");
         await using var content = files.Open(file);
         if (!TrackColumns.Read(content, request.Columns).Try(out var table, out var why))
             return why;

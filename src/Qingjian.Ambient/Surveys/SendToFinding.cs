@@ -7,7 +7,7 @@ internal sealed class SendToFinding(AmbientDb db, IQuickResponse response) : Ent
 {
     public override async Task<Refusal?> Guard(OffsiteFinding entity, UnitOfWork work) =>
         await db.Surveys.IgnoreQueryFilters().AnyAsync(survey => survey.Id == entity.SurveyId && survey.State == SurveyState.Withdrawn, work.Cancellation)
-            ? Refusal.Of("survey-withdrawn", "它依据的走航已经作废，请排除这条发现；仍需核查的，请另行登记。")
+            ? Refusal.Of("survey-withdrawn", "所依据的走航已经作废，请排除该条发现；如仍需核查，请另行登记。")
             : null;
 
     public override Task<Refusal?> Execute(OffsiteFinding entity, EmptyRequest request, UnitOfWork work) =>

@@ -18,7 +18,7 @@ internal static class SurveysModule
             .AddWorkflow<AmbientDb, OffsiteFinding>(OffsiteStateMachine.Table)
             .Corrects<OffsiteFinding>(it =>
                 it.RequiresAny(Permission.CheckOrders, Permission.TriageClues)
-                    .NotWhen(x => x.State != OffsiteState.Open, "已经发起任务或者排除，请在它的线索上办理。")
+                    .NotWhen(x => x.State != OffsiteState.Open, "已经发起任务或排除，请在对应的线索中办理。")
                     .EnterpriseField(x => x.EnterpriseId, x => x.EnterpriseName)
                     .OnlyWhile(x => x.SurveyId is null)
                     .Field(x => x.Text)

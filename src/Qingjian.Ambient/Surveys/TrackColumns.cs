@@ -67,7 +67,7 @@ internal sealed partial record TrackColumns(IReadOnlyList<TrackHeading> Headings
         var uses = ProposeUses(headings, rows);
         foreach (var choice in choices ?? [])
             if (choice is null || !Enum.IsDefined(choice.Use) || !headings.Exists(heading => heading.At == choice.At))
-                return Refusal.Of("survey-headings", "指定的列不在文件里，请重新选择文件。");
+                return Refusal.Of("survey-headings", "指定的列不在文件中，请重新选择文件。");
             else
                 uses[choice.At] = choice.Use;
         return new TrackColumns(

@@ -14,27 +14,27 @@ internal static partial class TrackFile
     {
         var singleUseColumns = table.Headings.Where(heading => heading.Use is not (TrackUse.Unread or TrackUse.Factor));
         if (singleUseColumns.GroupBy(heading => heading.Use).FirstOrDefault(same => same.Count() > 1) is { } duplicates)
-            return Refusal.Of("survey-headings", $"{FormatNames(duplicates.Select(one => one.Name))}都选成了{duplicates.Key.InChinese()}，请只留一列。");
+            return Refusal.Of("survey-headings", $"{FormatNames(duplicates.Select(one => one.Name))}均被选为{duplicates.Key.InChinese()}，请仅保留一列。");
         if ((table[TrackUse.Longitude], table[TrackUse.Latitude]) is not ({ } east, { } north))
-            return Refusal.Of("survey-headings", "文件里没有找到“经度”和“纬度”两列，请核对表头，或者指定是哪两列。");
+            return Refusal.Of("survey-headings", "文件中未找到“经度”和“纬度”两列，请核对表头，或指定对应的两列。");
         var (day, direction, speed) = (table[TrackUse.Day], table[TrackUse.WindFrom], table[TrackUse.WindSpeed]);
         if ((table[TrackUse.Time] ?? day) is not { } time)
-            return Refusal.Of("survey-headings", "文件里没有找到“时间”一列，请核对表头，或者指定是哪一列。");
+            return Refusal.Of("survey-headings", "文件中未找到“时间”一列，请核对表头，或指定对应的列。");
         var factors = table
             .Headings.Where(heading => heading.Use == TrackUse.Factor)
             .OrderByDescending(heading => heading.Name.Contains("VOC", StringComparison.OrdinalIgnoreCase))
             .ToList();
         if (factors.Count == 0)
-            return Refusal.Of("survey-values", "文件里没有浓度的列，请核对：每个因子一列，表头如“TVOC（ppb）”。");
+            return Refusal.Of("survey-values", "文件中没有浓度的列，请核对：每个因子一列，表头如“TVOC（ppb）”。");
         if (factors.Count > TrackRows.MaxFactors)
-            return Refusal.Of("survey-factors", $"一次最多读入{TrackRows.MaxFactors}个因子，现在选了{factors.Count}个，请把不用的列选成不读。");
+            return Refusal.Of("survey-factors", $"一次最多读入{TrackRows.MaxFactors}个因子，已选{factors.Count}个，请将不需要的列设为不读取。");
         var timed = table.Rows.Select(row => (Row: row, At: ReadMoment(row, day, time))).Where(each => each.At is not null).ToList();
         if (timed.Count == 0)
-            return Refusal.Of("survey-time", $"“{time.Name}”一列读不出日期和时刻，请写成2026-01-31 10:00:05的样子。");
+            return Refusal.Of("survey-time", $"“{time.Name}”一列无法识别日期和时刻，请按2026-01-31 10:00:05的格式填写。");
 
         var (rows, notes) = (timed.ConvertAll(each => each.Row), new List<string>());
         if (rows.Count < table.Rows.Count)
-            notes.Add($"有{table.Rows.Count - rows.Count}行读不出时间，未计入。");
+            notes.Add($"有{table.Rows.Count - rows.Count}行的时间无法识别，未计入。");
         var measured = factors.ConvertAll(factor => ReadColumn(factor, rows, notes));
         if (measured.Sum(column => column.Undetected) is > 0 and var undetected)
             notes.Add($"有{undetected}个值低于检出限，按0计。");
@@ -43,9 +43,9 @@ internal static partial class TrackFile
         if (direction is not null)
             NoteUnreadable(direction, [.. rows.Where((row, at) => winds[at] is null && row.Cell(direction.At) is not ("静风" or "C"))], notes);
         if (table.Headings.Where(heading => heading.Use == TrackUse.Unread).ToList() is { Count: > 0 } unread)
-            notes.Add($"没有读入的列：{FormatNames(unread.Select(heading => heading.Name))}。");
+            notes.Add($"未读取的列：{FormatNames(unread.Select(heading => heading.Name))}。");
         if (table.OtherSheets.Count > 0)
-            notes.Add($"没有读入的工作表：{FormatNames(table.OtherSheets)}。");
+            notes.Add($"未读取的工作表：{FormatNames(table.OtherSheets)}。");
         return new TrackRows(
             measured.ConvertAll(column => column.Factor),
             [
@@ -121,7 +121,7 @@ internal static partial class TrackFile
     private static void NoteUnreadable(TrackHeading heading, List<SheetRow> rows, List<string> notes)
     {
         if (rows.FindAll(row => UserInput.TextOrEmpty(row.Cell(heading.At)).Length > 0) is [var first, ..] filled)
-            notes.Add($"{heading.Name}有{filled.Count}个值读不出，如第{first.Number}行的“{Excerpt(first.Cell(heading.At))}”，按未测计。");
+            notes.Add($"{heading.Name}有{filled.Count}个值无法识别，如第{first.Number}行的“{Excerpt(first.Cell(heading.At))}”，按未测计。");
     }
 
     private static string FormatNames(IEnumerable<string> names) =>

@@ -26,23 +26,23 @@ internal sealed record TrackRows(IReadOnlyList<StableSurveyFactor> Factors, IRea
     public Outcome<TrackRows> CleanTrack(Datum datum, DateTimeOffset now)
     {
         if (Factors.Count is 0 or > MaxFactors || Factors.Any(factor => factor is not { Name.Length: > 0 and <= 40, Unit.Length: <= 20 }))
-            return Refusal.Of("survey-factors", $"请给出1至{MaxFactors}个因子，各有名称和单位。");
+            return Refusal.Of("survey-factors", $"请提供1至{MaxFactors}个因子，各有名称和单位。");
         if (Factors.DistinctBy(factor => factor.Name).Count() < Factors.Count)
-            return Refusal.Of("survey-factors", "有两个因子同名，请改名或者去掉一个。");
+            return Refusal.Of("survey-factors", "有两个因子同名，请改名或去掉一个。");
         if (Rows.Count > MaxRows || Rows.Any(row => row?.Values?.Count != Factors.Count))
-            return Refusal.Of("survey-rows", $"一次最多{MaxRows}个点，每个点的数值要和因子一样多，请核对。");
+            return Refusal.Of("survey-rows", $"一次最多{MaxRows}个点，每个点的数值个数须与因子数一致，请核对。");
         // A receiver without a satellite fix writes zeros.
         var locatedRows = Rows.Where(row => new Coordinates(row.Longitude, row.Latitude).AreInChina).OrderBy(row => row.At).ToList();
         if (locatedRows.Count < 2)
             return Refusal.Of("survey-places", "经纬度在中国境内的点不足两个，请核对经度和纬度是否写反、是否为十进制度。");
         if (locatedRows[^1].At > now.AddHours(1) || locatedRows[0].At.Year < 2000)
-            return Refusal.Of("survey-time", "有的点时间还没有到，或者年份不对，请核对仪器的时钟。");
+            return Refusal.Of("survey-time", "部分点的时间晚于当前时间，或年份不正确，请核对仪器的时钟。");
         var clean = locatedRows.ConvertAll(row => CleanRow(row, datum));
         var jumps = FindJumps(clean);
         List<StableSurveyPoint> rows = [.. clean.Where((_, at) => !jumps.Contains(at))],
             jumped = [.. jumps.Order().Select(at => clean[at])];
         if (rows.Count < 2)
-            return Refusal.Of("survey-places", $"各点之间快于每小时{FastestKmh}公里，连不成轨迹，请核对时间和经纬度。");
+            return Refusal.Of("survey-places", $"各点之间快于每小时{FastestKmh}公里，无法形成轨迹，请核对时间和经纬度。");
         if (rows.TrueForAll(row => row.Values.All(value => value is null)))
             return Refusal.Of("survey-values", "轨迹上没有浓度数值，请核对文件。");
         var notes = Notes.ToList();

@@ -33,7 +33,7 @@ internal sealed record Approach(double Metres, string Where, double Share, doubl
         var reasons = new List<TraceReason>();
         List<string> ways = [];
         if (upwind.Count > 0)
-            ways.Add(upwind.Count == hours.Count ? $"这{hours.Count}个小时都处在上风向" : $"{hours.Count}个小时中有{upwind.Count}个处在上风向");
+            ways.Add(upwind.Count == hours.Count ? $"这{hours.Count}个小时均处于上风向" : $"{hours.Count}个小时中有{upwind.Count}个处在上风向");
         if (nearCalmHours > 0)
             ways.Add($"静风{nearCalmHours}个小时，近处的排放会在站点周围积聚");
         if (unknown > 0)
@@ -43,7 +43,7 @@ internal sealed record Approach(double Metres, string Where, double Share, doubl
         if (windyHours.Count - upwind.Count is > 0 and var otherWindHours)
         {
             var downwind = windyHours.TrueForAll(hour => AngleBetween(hour.From!.Value, direction) >= 180 - 2 * rule.HalfSector);
-            reasons.Add(new(downwind ? "处在下风向，风把它的排放吹离站点" : $"有{otherWindHours}个小时风不从它的方向来", 0, Against: true));
+            reasons.Add(new(downwind ? "处在下风向，其排放向远离站点的方向扩散" : $"有{otherWindHours}个小时不处于上风向", 0, Against: true));
         }
         if (calm > nearCalmHours)
             reasons.Add(new($"静风时，{rule.CalmKilometres}公里以外的排放难以到达站点", 0, Against: true));

@@ -14,7 +14,7 @@ internal sealed record Candidate(Mouth Mouth, Approach Approach, bool Monitored,
             ? [.. Approach.Reasons, ScoreNearness(question.Medium, rules), .. ScoreOutfall(question, rules), .. ScoreOtherEvidence(complaints, rules)]
             : [.. Approach.Reasons, .. ScoreOutfall(question, rules).Take(1).Select(reason => reason with { Points = 0 })];
         if (reached && regional)
-            reasons.Add(new("周边站点同期一起升高，一家企业解释不了", 0, Against: true));
+            reasons.Add(new("周边站点同期同步升高，难以归因于单个企业", 0, Against: true));
         var score = Math.Max(0, reasons.Sum(reason => reason.Points));
         var level =
             !reached ? SuspectLevel.Cleared
@@ -67,7 +67,7 @@ internal sealed record Candidate(Mouth Mouth, Approach Approach, bool Monitored,
             return
             [
                 new(
-                    match.RoseLater ? $"{match.Cause.Name}在站点升高之后才升高，时间对不上" : $"排放的{match.Cause.Name}没有明显升高：当时{level}，平时{usual}",
+                    match.RoseLater ? $"{match.Cause.Name}在站点升高之后才升高，时间不一致" : $"排放的{match.Cause.Name}无明显升高：当时{level}，平时{usual}",
                     0,
                     Against: true
                 ),
@@ -83,18 +83,18 @@ internal sealed record Candidate(Mouth Mouth, Approach Approach, bool Monitored,
             riseReason,
             shapePoints > 0
                 ? new($"两条曲线对齐后的相关系数为{match.Likeness:0.00}", shapePoints)
-                : new("两条曲线的起落不一致，或者可比的数值太少", 0, Against: true),
+                : new("两条曲线的变化趋势不一致，或可比数值不足", 0, Against: true),
         ];
     }
 
     // An outlet that is not measured cannot be cleared by its values.
     private List<TraceReason> ScoreUnmeasured(Medium medium, TracingRules rules) =>
         Mouth is { Outlet: null, Source.Kind: "industry" }
-            ? [new($"没有登记{(medium is Medium.Air ? "废气" : "废水")}排放口，只可能是无组织排放或者未登记的排口", 0, Against: true)]
+            ? [new($"未登记{(medium is Medium.Air ? "废气" : "废水")}排放口，只可能是无组织排放或未登记的排口", 0, Against: true)]
             :
             [
                 new(Monitored ? "当时没有相关因子的有效监控数据，不能排除" : "没有自动监控，不能凭数据排除", rules.Scoring.Unmonitored),
-                new("没有排放数据可以印证，要到现场查看", 0, Against: true),
+                new("没有排放数据可以印证，须到现场查看", 0, Against: true),
             ];
 
     private IEnumerable<TraceReason> ScoreOtherEvidence(IEnumerable<ReportedNuisance> complaints, TracingRules rules)
@@ -103,9 +103,9 @@ internal sealed record Candidate(Mouth Mouth, Approach Approach, bool Monitored,
             yield return new($"用电监控：{breach}", rules.Scoring.TreatmentOff);
         // A plant whose outfall rose was operating, whatever its meters or its file say.
         if (Match is not { Rose: true } && (Power is { Stood: true } || Mouth.Source.State is EnterpriseState.Stopped))
-            yield return new(Power is { Stood: true } ? "用电监控显示当时生产设施没有运行" : "档案登记为停产", rules.Scoring.StoodStill, Against: true);
+            yield return new(Power is { Stood: true } ? "用电监控显示当时生产设施未运行" : "档案登记为停产", rules.Scoring.StoodStill, Against: true);
         var complaintCount = complaints.Count(complaint => Mouth.IsMeantBy(complaint, rules));
         if (complaintCount > 0)
-            yield return new($"前后{rules.ComplaintHours}小时内有{complaintCount}件举报指向它或者它的附近", rules.Scoring.ComplainedOf);
+            yield return new($"前后{rules.ComplaintHours}小时内有{complaintCount}件举报指向该单位或其附近", rules.Scoring.ComplainedOf);
     }
 }

@@ -5,7 +5,7 @@ internal sealed class ConcludeTrace : EntityAction<SourceTrace, ConcludeTrace.Re
 {
     internal sealed record Request(
         long Version,
-        [FormField<SourceTrace>(Hint = "站点所在区县的人员都能看到", Example = "例如：脱硝设施故障所致，已责令改正")] string Conclusion
+        [FormField<SourceTrace>(Hint = "站点所在区县的人员均可查看", Example = "例如：脱硝设施故障所致，已责令改正")] string Conclusion
     ) : IRequest;
 
     public override Task<Refusal?> Execute(SourceTrace entity, Request request, UnitOfWork work)

@@ -31,7 +31,7 @@ internal static class ListTraces
         ["untilAt"] = new("结束") { Hidden = true },
         ["peak"] = new("最高值", row => $"{Curves.FormatValue(row.Peak)} {row.Unit}", 17),
         ["extent"] = new("范围") { FormatAs = CellKind.State },
-        ["foremost"] = new("首要嫌疑", 34) { EmptyText = "没有突出的" },
+        ["foremost"] = new("首要嫌疑", 34) { EmptyText = "无突出嫌疑源" },
         ["state"] = new("状态"),
         ["number"] = new("编号", 21),
         ["byName"] = new("发起") { Hidden = true },

@@ -44,7 +44,7 @@ internal static class Rises
                 Usual: null,
                 Threshold: null,
                 during.ConvertAll(point => point.At),
-                $"{highest}；此前的数据太少，无法判断是否升高。"
+                $"{highest}；此前的数据不足，无法判断是否升高。"
             );
         var threshold = rules.SiteRise.Threshold(usual, minRise);
         var high = during.FindAll(point => point.Value > threshold);
@@ -68,13 +68,13 @@ internal static class Rises
     private static (RiseExtent, string) CompareWithOthers(double siteMultiple, List<double> others, TracingRules.Region rule)
     {
         if (others.Count < rule.LeastOthers)
-            return (RiseExtent.Uncompared, "周边可比的站点太少，不能排除区域性升高。");
+            return (RiseExtent.Uncompared, "周边可比站点不足，不能排除区域性升高。");
         var risen = others.Count(times => times >= rule.TimesUsual);
         if (risen < rule.RisenShare * others.Count)
-            return (RiseExtent.Local, $"周边{others.Count}个站点{(risen == 0 ? "同期都没有升高" : $"中只有{risen}个同期升高")}，来源应在本站附近。");
+            return (RiseExtent.Local, $"周边{others.Count}个站点{(risen == 0 ? "同期均未升高" : $"中只有{risen}个同期升高")}，来源应在本站附近。");
         var summary = $"周边{others.Count}个站点中有{risen}个同期升高";
         return siteMultiple >= rule.OwnTimes * others.Median()
-            ? (RiseExtent.Local, $"{summary}，但本站的升幅远大于它们，附近应当另有来源。")
+            ? (RiseExtent.Local, $"{summary}，但本站的升幅远大于周边站点，附近应当另有来源。")
             : (RiseExtent.Regional, $"{summary}，是区域性过程，不宜归于某一家企业。");
     }
 }

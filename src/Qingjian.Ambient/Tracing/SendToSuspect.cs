@@ -10,13 +10,13 @@ internal sealed class SendToSuspect(IQuickResponse response) : EntityAction<Sour
     public override async Task<Refusal?> Execute(SourceTrace entity, Request request, UnitOfWork work)
     {
         if (ReadTrace.FilterVisible(entity.Report.Suspects, work.Caller).Find(each => each.EnterpriseId == request.EnterpriseId) is not { } suspect)
-            return Refusal.Of("tracing-suspect", "这家企业不在您能看到的嫌疑源里，请刷新后重新选择。");
+            return Refusal.Of("tracing-suspect", "该企业不在您可查看的嫌疑源中，请刷新后重新选择。");
         var origin = entity.OriginOf(suspect.EnterpriseId);
         if (
             entity.Visited.Contains(suspect.EnterpriseId)
             && (await response.FindStandings([origin], work.Cancellation)).GetValueOrDefault(origin) is not { CalledOff: true }
         )
-            return Refusal.Of("tracing-visited", "已经对这家企业发起了任务，请打开那个任务。");
+            return Refusal.Of("tracing-visited", "已经对该企业发起了任务，请打开该任务。");
         var element = entity.Report.Medium is Medium.Air ? "air" : "water";
         var call = new ResponseCall(origin, suspect.EnterpriseId, "auto_monitoring", element, DescribeTask(entity, suspect))
         {

@@ -19,7 +19,7 @@ internal sealed class TakeTraceBack : EntityAction<SourceTrace, ResponseCalledOf
     public override Task<Refusal?> Execute(SourceTrace entity, ResponseCalledOff request, UnitOfWork work)
     {
         entity.AnsweredAt = work.Now;
-        work.WithReason("可以重新发起任务，或者办结。");
+        work.WithReason("可以重新发起任务，或办结。");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -8,7 +8,7 @@ internal sealed class TraceAgain(ISites sites, IServiceScopeFactory scopes) : En
     public override async Task<Refusal?> Execute(SourceTrace entity, EmptyRequest request, UnitOfWork work)
     {
         if (await sites.Find(entity.SiteId, work.Cancellation) is not { } site)
-            return Refusal.Of("tracing-site", "没有找到这个站点，请另行发起溯源。");
+            return Refusal.Of("tracing-site", "未找到该站点，请另行发起溯源。");
         var question = new TraceQuestion(site, new(entity.FactorCode, entity.FactorName, entity.Unit, 0), entity.FromAt, entity.UntilAt, entity.Speed);
         if (!(await TraceSources.AsSystem(scopes, question, work.Cancellation)).Try(out var report, out var why))
             return why;

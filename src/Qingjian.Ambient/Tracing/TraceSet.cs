@@ -16,7 +16,7 @@ internal sealed class TraceSet(AmbientDb db) : IDataset
             Dimension.SingleValued<Row>("extent", "升高范围", row => Member.OfEnum<RiseExtent>(row.Extent)),
             Dimension.SingleValued<Row>("state", "状态", row => Member.OfEnum<TraceState>(row.State)),
         ],
-        Measures = [Measure.Count<Row>("count", "溯源次数", "次", "系统发现或者人工发起的溯源", _ => true)],
+        Measures = [Measure.Count<Row>("count", "溯源次数", "次", "系统发现或人工发起的溯源", _ => true)],
     };
 
     public DatasetModel Model => TraceModel;

@@ -38,7 +38,7 @@ internal sealed class TraceSources(
         var bySite = await LoadSiteHours(question, rules, until, ct);
         var curve = bySite[question.Site.Id].ToCurve(code);
         if (curve.Within(question.From, question.Until).Count == 0)
-            return Refusal.OfField("tracing-no-values", "from", $"这段时间{question.Site.Name}没有{question.Factor.Name}的小时值，请另选时段。");
+            return Refusal.OfField("tracing-no-values", "from", $"该时段{question.Site.Name}没有{question.Factor.Name}的小时值，请另选时段。");
         List<List<TracePoint>> others = [.. bySite.Where(site => site.Key != question.Site.Id).Select(site => site.ToCurve(code))];
         var rise = Rises.AssessRise(question, curve, others, factor.LeastRise, rules);
         var siteCurve = curve.Within(since, until);
@@ -207,14 +207,14 @@ internal sealed class TraceSources(
     private static IEnumerable<string> ListNotes(TraceQuestion question, List<TraceWind> wind, WaterAbove? water, int reachedCount, TracingRules rules)
     {
         if (wind.Count(hour => hour.Calm) is > 0 and var calm)
-            yield return $"有{calm}个小时为静风（风速低于{rules.Wind.CalmBelow}米/秒），风向不可用，只看{rules.Wind.CalmKilometres}公里以内的来源。";
+            yield return $"有{calm}个小时为静风（风速低于{rules.Wind.CalmBelow}米/秒），风向不可用，仅分析{rules.Wind.CalmKilometres}公里以内的来源。";
         if (wind.Count(hour => hour is { Calm: false, From: null }) is > 0 and var unknown)
-            yield return $"有{unknown}个小时站点没有风向数据，各个方向同等看待。";
+            yield return $"有{unknown}个小时站点没有风向数据，各方向按同等可能处理。";
         if (question.Medium is Medium.Water && water is null)
             yield return "断面附近没有登记的河段，无法沿河上溯。请先导入河段，再重新溯源。";
         else if (question.Medium is Medium.Water && question.Speed is null)
-            yield return $"没有实测流速，按{rules.ByWater.UsualSpeed}米/秒估算，实际快慢可以差到{rules.SpeedSpread}倍。";
+            yield return $"没有实测流速，按{rules.ByWater.UsualSpeed}米/秒估算，实际流速可能相差{rules.SpeedSpread}倍。";
         if (reachedCount > MaxMouthsWeighed)
-            yield return $"来向上的排放口很多，只比对了其中{MaxMouthsWeighed}个：先看有自动监控的，再看近的。";
+            yield return $"来向上的排放口较多，仅比对其中{MaxMouthsWeighed}个：优先选取有自动监控的，其次为距离较近的。";
     }
 }

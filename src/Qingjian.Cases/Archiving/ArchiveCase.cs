@@ -30,18 +30,18 @@ internal sealed class ArchiveCase(CaseServices services, MattersDb db, SubProced
 
     private Rule<(Case Case, CancellationToken Stop)>[] PendingRules =>
         [
-            new("track-open", "查封扣押、移送、复议等事项都已办完", Article, async it =>
+            new("track-open", "查封扣押、移送、复议等事项均已办结", Article, async it =>
                 (await procedures.ListForCase(it.Case, it.Stop)).Select(TrackLine.Of).FirstOrDefault(track => track.Step is not null) is { } open
-                    ? $"{open.Kind}尚未办完，案卷归档后不得增加材料。请办完后归档。"
+                    ? $"{open.Kind}尚未办结，案卷归档后不得增加材料。请办结后归档。"
                     : null
             ),
             new("paper-waiting", "没有等待盖章、签名的文书", "", it => db.CheckNonePending(it.Case.ListOwnerIds(), it.Stop)),
             new(
                 "unpaid",
-                "款项已经缴清、核销或者退还",
+                "款项已经缴清、核销或退还",
                 Article,
                 async it => (await debts.LoadBook(it.Case, it.Stop)).BalanceOn(db.Today) is { Outstanding.Yuan: > 0 } or { ToRefund.Yuan: > 0 },
-                "尚有款项没有缴清、核销或者退还，案卷归档后不得增加材料。请了结后归档。"
+                "尚有款项未缴清、核销或退还，案卷归档后不得增加材料。请了结后归档。"
             ),
             new(SuitOpen, "起诉期限已经届满", Article, async it =>
                 it.Case.Decision is { NoPenalty: false }
@@ -56,9 +56,9 @@ internal sealed class ArchiveCase(CaseServices services, MattersDb db, SubProced
 
     /// <summary>The rule that every paper was served with a proof, unless the request explains the gap.</summary>
     public Rule<(Case Case, Request Request, CancellationToken Stop)> PapersComplete =>
-        new("papers-incomplete", "文书都已送达并有送达凭证，或者写明缺件的原因", "生态环境行政处罚办法第七十八条第二项", async it =>
+        new("papers-incomplete", "文书都已送达并有送达凭证，或写明缺件的原因", "生态环境行政处罚办法第七十八条第二项", async it =>
             UserInput.Optional(it.Request.WhyIncomplete) is null && await ListGaps(it.Case, it.Stop) is [_, ..] gaps
-                ? $"案卷不齐全：{string.Join("；", gaps)}。请上传送达凭证；确实无法补齐的，请填写“缺件说明”。"
+                ? $"案卷不齐全：{string.Join("；", gaps)}。请上传送达凭证；如确实无法补齐，请填写“缺件说明”。"
                 : null
         )
         {

@@ -5,7 +5,7 @@ internal static class BeginArchiveTransfer
 {
     private const int MaxVolumes = 1000;
 
-    internal sealed record Request(IReadOnlyList<string> VolumeIds, [FormField<ArchiveTransfer>(Hint = "档案室或者档案馆的全称")] string Archive);
+    internal sealed record Request(IReadOnlyList<string> VolumeIds, [FormField<ArchiveTransfer>(Hint = "档案室或档案馆的全称")] string Archive);
 
     internal sealed record Begun(string Id);
 
@@ -18,7 +18,7 @@ internal static class BeginArchiveTransfer
         if (volumes.Count < ids.Count)
             return Refusal.NotFound;
         if (volumes.Values.FirstOrDefault(each => each.State is not (VolumeState.Packed or VolumeState.Returned)) is { } unreadyVolume)
-            return Refusal.Of("volume-unfit", $"{unreadyVolume.CaseNumber}的档案现在是“{unreadyVolume.State.InChinese()}”，不能移交，请不要选它。");
+            return Refusal.Of("volume-unfit", $"{unreadyVolume.CaseNumber}的档案现在是“{unreadyVolume.State.InChinese()}”，不能移交，请取消选择。");
         if (await VolumeSource.QueryOutdatedIds(db).Where(id => ids.Contains(id)).Distinct().ToListAsync(ct) is { Count: > 0 } outdatedIds)
             return Refusal.Of(
                 "package-outdated",

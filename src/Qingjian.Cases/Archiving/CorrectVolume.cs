@@ -24,7 +24,7 @@ internal sealed partial class CorrectVolume(Volumes volumes)
                 .AddHistory("档号和保管期限", $"{archived.Number}，{archived.Term.InChinese()}", $"{volume.Number}，{volume.Term.InChinese()}");
         if (!volume.HasPackage())
             return null;
-        correction.NoteConsequence("档案包", "需要重新制作；已经移交的，请把新的一版再移交一次。");
+        correction.NoteConsequence("档案包", "需要重新制作；如已经移交，请重新移交新版本。");
         return await correction.Work.RunAction<CaseVolume, MoveVolume, MoveVolume.To>(
             volume,
             new(VolumeState.Outdated, "档案包需要重新制作", "著录内容已经更正。")

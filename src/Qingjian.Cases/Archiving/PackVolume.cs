@@ -11,7 +11,9 @@ internal sealed class PackVolume(MattersDb db, Volumes volumes) : EntityAction<C
             ? Volumes.NoCase
             : await volumes.CheckMayLeave(caseFile, work.Cancellation)
                 ?? (
-                    caseFile.OnTheSpot || caseFile.Closing?.Archived is not null ? null : Refusal.Of("not-archived", "案件已经重新结案，请先在案件里点“归档”。")
+                    caseFile.OnTheSpot || caseFile.Closing?.Archived is not null
+                        ? null
+                        : Refusal.Of("not-archived", "案件已经重新结案，请先在案件中点击“归档”。")
                 );
 
     public override Task<Refusal?> Execute(CaseVolume entity, EmptyRequest request, UnitOfWork work)

@@ -22,7 +22,7 @@ internal sealed class PackVolumes(MattersDb db, Workflow<CaseVolume> workflow, I
             if (why is not null)
                 await workflow.RunOnEach<MoveVolume, MoveVolume.To>(
                     [volume.Id],
-                    now => now.Version == volume.Version ? new(VolumeState.Failed, "档案包没有制成", why) : null,
+                    now => now.Version == volume.Version ? new(VolumeState.Failed, "档案包未制成", why) : null,
                     ct
                 );
         }
@@ -44,7 +44,7 @@ internal sealed class PackVolumes(MattersDb db, Workflow<CaseVolume> workflow, I
         {
             log.LogError(fault, "The package of volume {Id} could not be made.", id);
             return fault is IOException
-                ? "读写文件失败，可能是磁盘已满或者文件丢失。请系统管理员检查后重新制作。"
+                ? "读写文件失败，可能是磁盘已满或文件丢失。请系统管理员检查后重新制作。"
                 : "制作时出错。请系统管理员查看日志，然后重新制作。";
         }
     }

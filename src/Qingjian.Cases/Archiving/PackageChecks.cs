@@ -25,9 +25,9 @@ internal static class PackageChecks
         var storedCount = pieces.Count(piece => piece.Item.Paper is not null || piece.Item.File is not null);
         yield return new(
             Authentic,
-            "文件摘要",
+            "文件校验值",
             PackageFinding.Passed,
-            $"{storedCount}件文书和证据的摘要与制发、存入时一致；其余{pieces.Count - storedCount}件在打包时由系统的记录生成。"
+            $"{storedCount}件文书和证据的校验值与制发、存入时一致；其余{pieces.Count - storedCount}件在打包时由系统的记录生成。"
         );
         var hasWaitingSteps = line.Steps.Any(step => step.Proof == StepProof.Waiting);
         yield return new(Authentic, "办案经过", hasWaitingSteps ? PackageFinding.Noted : PackageFinding.Passed, ProvedSteps.DescribeFinding(line));
@@ -65,7 +65,7 @@ internal static class PackageChecks
             Complete,
             "证据",
             "案件登记的证据都在卷内。",
-            [.. absentEvidence.Select(name => $"证据《{name}》不在包内或者不全，请另行归档。")]
+            [.. absentEvidence.Select(name => $"证据《{name}》不在包内或不全，请另行归档。")]
         );
         if (!caseFile.OnTheSpot)
             yield return BuildCheck(
@@ -78,7 +78,7 @@ internal static class PackageChecks
             DescribePieces(
                 pieces,
                 piece => unsignedPaperIds.Contains(piece.Item.Paper?.Id ?? "") && piece.Item.SignedScans.Count == 0,
-                "有人没有在系统内签名，或者不同意签名。"
+                "有人没有在系统内签名，或不同意签名。"
             ) is
             { Length: > 0 } unsignedNote
         )
@@ -115,9 +115,9 @@ internal static class PackageChecks
             Readable,
             "打开文件",
             $"{pieces.Count(piece => piece.Opens == true)}件可以打开：PDF 读取各页，照片解码，音像只检查文件结构。",
-            DescribePieces(pieces, piece => piece.Opens == false, "已损坏或者加了密码，无法打开，按存入时的原样归档。")
+            DescribePieces(pieces, piece => piece.Opens == false, "已损坏或设有密码，无法打开，按存入时的原样归档。")
         );
-        if (DescribePieces(pieces, piece => piece.Opens is null, "的格式或者大小系统不能检查，请人工打开。") is { Length: > 0 } uncheckedNote)
+        if (DescribePieces(pieces, piece => piece.Opens is null, "的格式或大小系统不能检查，请人工打开。") is { Length: > 0 } uncheckedNote)
             yield return new(Readable, "其他格式", PackageFinding.Unchecked, uncheckedNote);
         yield return new(Readable, "长期保存格式", PackageFinding.Unchecked, "没有检测是否符合 PDF/A 等长期保存格式；证据保持原来的格式。");
     }
@@ -128,10 +128,10 @@ internal static class PackageChecks
             Safe,
             "文件类型",
             "证据中没有压缩包和类型不明的文件。",
-            DescribePieces(pieces, piece => piece.Strange, "是压缩包或者类型不明，其中的内容没有检查。")
+            DescribePieces(pieces, piece => piece.Strange, "是压缩包或类型不明，其中的内容没有检查。")
         );
         yield return new(Safe, "病毒", PackageFinding.Unchecked, "系统不含杀毒引擎，请在接收前用杀毒软件查杀。");
-        yield return new(Safe, "载体和密级", PackageFinding.Unchecked, "移交所用的载体、材料的密级和开放范围，须由人工审定。档案包没有加密。");
+        yield return new(Safe, "载体和密级", PackageFinding.Unchecked, "移交所用的载体、材料的密级和开放范围，须由人工审定。档案包未加密。");
     }
 
     private static PackageCheck BuildCheck(string quality, string name, string passedText, params string[] faults) =>

@@ -163,7 +163,7 @@ internal sealed class Packer(
             .Faults.Select(fault => $"{fault.File}：{fault.Words}")
             .Concat(contents.Select(each => each.Path).Except(report.Items.Select(item => item.File)));
         if (problems.FirstOrDefault() is { } first)
-            return Refusal.Of("package-broken", $"档案包没有通过核验（{first}）。请告知审计管理员。");
+            return Refusal.Of("package-broken", $"档案包未通过核验（{first}）。请联系审计管理员。");
         await ReportProgress(volume.Id, 90, ct);
         zip.Position = 0;
         return await files.Save(zip, VolumeEdition.NameOf(volume.Number, volume.Edition + 1), volume.Division, enterpriseId: null, long.MaxValue, ct);

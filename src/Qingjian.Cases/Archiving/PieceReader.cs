@@ -61,7 +61,7 @@ internal sealed class PieceReader(MattersDb db, FileStore files, PdfConverter co
     }
 
     private static Refusal RefuseChangedFile(DossierItem item) =>
-        Refusal.Of("file-changed", $"《{item.Title}》已丢失，或者与存入时的摘要不符。请系统管理员从备份恢复，然后重新制作。");
+        Refusal.Of("file-changed", $"《{item.Title}》已丢失，或与存入时的校验值不符。请系统管理员从备份恢复，然后重新制作。");
 
     private VolumePiece ReadUnsealed(int ordinal, DossierItem item, byte[] docx, byte[] pdf)
     {
@@ -77,7 +77,7 @@ internal sealed class PieceReader(MattersDb db, FileStore files, PdfConverter co
             return RefuseChangedFile(item);
         List<SignatureCheck> checks = [SignedFile.Check(sealedFiles.Pdf), SignedFile.Check(sealedFiles.Ofd)];
         if (checks.Find(check => check.Verdict != SignatureVerdict.Whole) is { } failed)
-            return Refusal.Of("seal-broken", $"《{item.Title}》的电子印章没有通过验证：{failed.Message}");
+            return Refusal.Of("seal-broken", $"《{item.Title}》的电子印章未通过验证：{failed.Message}");
         var trial = checks.Exists(check => check.Signer!.Trial);
         var pages = BoundFile.CountPages(sealedFiles.Pdf);
         return new VolumePiece(ordinal, item, [pdf, ofd, Source(stem, docx)])

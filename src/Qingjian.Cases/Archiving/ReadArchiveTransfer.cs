@@ -30,7 +30,7 @@ internal static class ReadArchiveTransfer
         new("件数", row => row.Item.Pieces, 8),
         new("页数", row => row.Item.Pages, 8),
         new("字节数", row => row.Item.Size, 14),
-        new("档案包摘要（SHA-256）", row => row.Item.Sha256, 68),
+        new("档案包校验值（SHA-256）", row => row.Item.Sha256, 68),
         new("退回原因", row => row.Item.ReturnedFor, 24),
     ];
 

@@ -16,7 +16,7 @@ internal sealed class RecordArchiveReceipt(MattersDb db, FileStore files) : Enti
         (entity.Receiver, entity.ReceivedOn, entity.FileIds) = (UserInput.Line(request.Receiver), request.ReceivedOn, [.. request.FileIds ?? []]);
         entity.ReceiptNumber = UserInput.Line(request.ReceiptNumber ?? "") is { Length: > 0 } number ? number : null;
         if (entity is { ReceiptNumber: null, FileIds: [] })
-            return Refusal.OfField("no-receipt", "receiptNumber", "请填写回执编号，或者上传回执文件。");
+            return Refusal.OfField("no-receipt", "receiptNumber", "请填写回执编号，或上传回执文件。");
         if (entity.IsReceivedTooEarly())
             return Refusal.OfField("receipt-day", "receivedOn", ArchiveTransfer.TooEarlyMessage);
         if (await files.CheckFileIds(entity.FileIds, work.Cancellation) is { } lacking)
@@ -24,7 +24,7 @@ internal sealed class RecordArchiveReceipt(MattersDb db, FileStore files) : Enti
         var received = await ReadArchiveTransfer.LoadLines(db, entity.Id, work.Cancellation);
         received.RemoveAll(each => each.ReturnedFor is not null);
         if (received.Count == 0)
-            return Refusal.Of("all-returned", "清单上的案卷都已退回，请撤销这次移交。");
+            return Refusal.Of("all-returned", "清单上的案卷都已退回，请撤销本次移交。");
         foreach (var file in await files.Find(entity.FileIds, work.Cancellation))
             work.Audit.AttachFile(file.Id, file.Sha256, file.Size);
         var line = $"{entity.Archive}{entity.Receiver}于{BeijingTime.InChinese(request.ReceivedOn)}签收";

@@ -8,9 +8,9 @@ internal static class SetFonds
     internal sealed record Request(
         long Version,
         [FormField("全宗号", MaxLength = 10, Hint = "由综合档案馆给定，一般为4位，请向本单位档案员询问", Example = "例如：G258")] string Code,
-        [FormField("接收单位", MaxLength = 100, Hint = "案卷移交给哪个档案室或者档案馆")] string Archive,
+        [FormField("接收单位", MaxLength = 100, Hint = "接收案卷的档案室或档案馆")] string Archive,
         [FormField("档案馆（室）代号", MaxLength = 10, Optional = true)] string? ArchiveCode = null,
-        [FormField("已用到的案卷号", Max = 99999, Optional = true, Hint = "以前手工编过号的，系统从下一号编起")] int? UsedUpTo = null,
+        [FormField("已用到的案卷号", Max = 99999, Optional = true, Hint = "如此前已手工编号，系统从下一号起编")] int? UsedUpTo = null,
         [FormField("一般案卷的保管期限", Optional = true, Hint = "按本单位的档案保管期限表；归档时仍可逐卷选择")] ArchiveTerm? UsualTerm = null
     );
 

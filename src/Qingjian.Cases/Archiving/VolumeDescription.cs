@@ -55,7 +55,7 @@ internal sealed record VolumeDescription(CaseVolume Volume, Case Case, ArchiveFo
         if (piece.Item.Docx is not null)
             yield return piece.Seal is null ? "无电子印章" : $"电子印章：{piece.Seal}";
         else
-            yield return "日期系提取或者收到日期";
+            yield return "日期系提取或收到日期";
         if (piece.Item.SignedScans.Count > 0)
             yield return "纸质签章件的扫描件";
         if (piece.Blanked)

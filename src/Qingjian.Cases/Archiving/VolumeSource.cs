@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Archiving;
 /// different counts mean that the package is out of date, whichever action caused it.</summary>
 internal sealed class VolumeSource
 {
-    public const string ChangedMessage = "档案包制成以后，案件又有新的办理记录、签名或者用印变化。";
+    public const string ChangedMessage = "档案包制成以后，案件又有新的办理记录、签名或用印变化。";
 
     // Every publication ends after its term, and a linked case reports its own actions. Neither changes this case file.
     private static readonly string[] IgnoredStepKinds = ["case.published", "case.follow-linked"];

@@ -13,7 +13,7 @@ internal sealed class Volumes(MattersDb db, ArchiveLaw law, ISpotPenaltyCases st
         new("volume-number-taken", "档号不重复", "", it => it.Taken),
     ];
 
-    public static readonly Refusal NoCase = Refusal.Of("no-case", "没有找到这卷档案的案件，或者它的执法机关已不在“机构”中，请联系系统管理员。");
+    public static readonly Refusal NoCase = Refusal.Of("no-case", "未找到该卷档案对应的案件，或其执法机关已不在“机构”中，请联系系统管理员。");
 
     /// <summary>Normalises a typed code to half-width letters, digits and dashes.</summary>
     public static string NormaliseCode(string? typed) =>
@@ -72,12 +72,12 @@ internal sealed class Volumes(MattersDb db, ArchiveLaw law, ISpotPenaltyCases st
         else if (volume.Number.Length == 0)
         {
             if (fonds is null)
-                return Refusal.OfField("field-unfit", "number", "请填写档号。要自动编号，请执法机构负责人先在“案卷归档”中设置全宗号。");
+                return Refusal.OfField("field-unfit", "number", "请填写档号。如需自动编号，请执法机构负责人先在“案卷归档”中设置全宗号。");
             if (await db.Set<FondsCheck>().AnyAsync(check => check.Id == fonds.Id, work.Cancellation))
                 return Refusal.OfField(
                     "fonds-unchecked",
                     "number",
-                    "系统从备份恢复过，不知道备份之后编了哪些档号。请设置全宗号的执法机构负责人在“案卷归档”中核对“已用到的案卷号”并保存，或者直接填写档号。"
+                    "系统从备份恢复过，无法确定备份之后已使用的档号。请设置全宗号的执法机构负责人在“案卷归档”中核对“已用到的案卷号”并保存，或直接填写档号。"
                 );
             volume.Number = await NextNumber(fonds, volume.ClassCode, work.Cancellation);
         }
@@ -103,7 +103,7 @@ internal sealed class Volumes(MattersDb db, ArchiveLaw law, ISpotPenaltyCases st
                     VolumeId = volume.Id,
                 }
             ).Entity;
-        return given.VolumeId == volume.Id ? null : Refusal.OfField("number-taken", "number", $"档号 {volume.Number} 已经给过另一卷，请改用别的档号。");
+        return given.VolumeId == volume.Id ? null : Refusal.OfField("number-taken", "number", $"档号 {volume.Number} 已被其他案卷使用，请改用其他档号。");
     }
 
     // 全宗号-分类号-案卷号 (HJ 9-2022, 9.9.3). Bureaus with one fonds share the series.

@@ -53,7 +53,7 @@ internal sealed class DraftForCase(MattersDb db, Workflow<Case> workflow, Statut
             return refusal;
         var (argument, isFinding) = (UserInput.Text(request.Argument), request.Field == DraftedField.Finding);
         if (isFinding && argument.Length is 0 or > LongestArgument)
-            return Refusal.OfField("argument", "argument", $"请先写出当事人的这一条意见（不超过{LongestArgument}个字），并选定是否采纳。");
+            return Refusal.OfField("argument", "argument", $"请先填写当事人的该条意见（不超过{LongestArgument}个字），并选定是否采纳。");
         var evidence = db.Set<CaseEvidence>().Where(each => each.CaseId == id && each.Origin == "inspection" && each.Excluded == null);
         var ids = await evidence.Select(each => each.OriginId).ToListAsync(ct);
         if (!(await RecordSources.Read(db, ids, caseFile.ClueId, forOutsiders: false, ct)).Try(out var record, out var why))
@@ -74,7 +74,7 @@ internal sealed class DraftForCase(MattersDb db, Workflow<Case> workflow, Statut
             Keep = [caseFile.Agency.Name, .. record.Bodies.Except(sources.Persons)],
         };
         return model.Answer<CheckedDraft>(token =>
-            drafter.Write(question, sources, [.. record.Notes, "只依据封存的检查笔录；监测报告等其他证据，请自己补写。"], token)
+            drafter.Write(question, sources, [.. record.Notes, "只依据封存的检查笔录；监测报告等其他证据，请自行补充。"], token)
         );
     }
 

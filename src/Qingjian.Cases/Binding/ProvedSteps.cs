@@ -12,7 +12,7 @@ internal static class ProvedSteps
     public static string DescribeFinding(ProvedLine line)
     {
         var (differing, waiting) = (Count(StepProof.Differs), Count(StepProof.Waiting));
-        return differing + line.Lost > 0 ? $"共{line.Steps.Count}步，{differing}步与存证日志不符，另有{line.Lost}步已存证而不在办理记录中。请告知审计管理员。"
+        return differing + line.Lost > 0 ? $"共{line.Steps.Count}步，{differing}步与存证日志不符，另有{line.Lost}步已存证而不在办理记录中。请联系审计管理员。"
             : waiting > 0 ? $"共{line.Steps.Count}步，{line.Steps.Count - waiting}步与存证日志一致，{waiting}步暂未核对。"
             : $"共{line.Steps.Count}步，每一步都与存证日志一致，没有缺失。";
 
@@ -28,12 +28,12 @@ internal static class ProvedSteps
                 Number: null,
                 [
                     Note($"{caseFile.Title}。{PaperWords.Of(at)}由系统核对：{DescribeFinding(line)}"),
-                    Note(line.Root is null ? "本次没有读到存证日志的检查点。" : $"所依据的检查点：日志共{line.LogSize}条，根摘要（SHA-256）为\n{line.Root}"),
+                    Note(line.Root is null ? "本次未读取到存证日志的检查点。" : $"所依据的检查点：日志共{line.LogSize}条，根校验值（SHA-256）为\n{line.Root}"),
                     Note("每一步在办理时即写入只能追加的存证日志。用证据包中的核验页可以脱机复核。"),
                     new DataTable(
                         [17, 35, 11, 21, 16],
                         [
-                            ["时间", "步骤", "经办人", "日志序号和摘要", "核对结果"],
+                            ["时间", "步骤", "经办人", "日志序号和校验值", "核对结果"],
                             .. BuildRows(line),
                         ],
                         5

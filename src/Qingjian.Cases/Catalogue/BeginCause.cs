@@ -35,7 +35,7 @@ internal sealed class BeginCause(MattersDb db, Rulebook book, Statutes statutes,
         var code = request.Code ?? await NextCode(catalogue, ct);
         var versions = await db.Set<CauseDraft>().AsNoTracking().Where(each => each.Code == code && each.State != CauseDraftState.Withdrawn).ToListAsync(ct);
         if (versions.Find(each => each.IsOpen()) is { } open)
-            return Refusal.Of("cause-has-draft", $"这个案由已有{open.DraftedByName}的草案，请在那一份上修改。");
+            return Refusal.Of("cause-has-draft", $"该案由已有{open.DraftedByName}的草案，请在该草案上修改。");
         var (last, inForce, shipped) = (versions.MaxBy(each => each.Number), catalogue.FindEntry(code), catalogue.FindShipped(code));
         if (last is not null && book.Rules.All(rule => rule.Path != CauseDraft.PathOf(code, last.Number)))
             return Refusal.Of("cause-enacting", "上一版刚刚确认，正在启用。请稍后再修改。");
@@ -48,10 +48,7 @@ internal sealed class BeginCause(MattersDb db, Rulebook book, Statutes statutes,
             _ => versions.Find(each => each.Number == request.From) is { } earlier ? CauseVersions.RestoreVersion(earlier, shipped) : null,
         };
         if (entry is null)
-            return Refusal.Of(
-                "no-cause",
-                request.Code is null ? "没有找到这个案件中还未入库的自填依据，请刷新页面。" : "案由库中没有这个案由或者这一版，请刷新页面。"
-            );
+            return Refusal.Of("no-cause", request.Code is null ? "未找到该案件中尚未入库的自填依据，请刷新页面。" : "案由库中没有该案由或该版本，请刷新页面。");
         var draft = new CauseDraft
         {
             Id = NewId.Make(),
@@ -72,7 +69,7 @@ internal sealed class BeginCause(MattersDb db, Rulebook book, Statutes statutes,
         draft.AddWriter(db.Caller);
         var restoreNote =
             request.Code is null || request.From is null ? ""
-            : request.From == 0 ? "，恢复随附版本"
+            : request.From == 0 ? "，恢复系统内置版本"
             : $"，恢复第{request.From}版";
         await workflow.Commit(draft, workflow.BeginCreate(draft, "begin", $"起草本局第{draft.Number}版{restoreNote}", ct));
         return draft;

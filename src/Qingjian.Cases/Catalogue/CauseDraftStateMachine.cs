@@ -16,15 +16,15 @@ internal static class CauseDraftStateMachine
 
     /// <summary>The catalogue applies to the whole installation, so this refuses a caller whose post covers only part of it.</summary>
     public static async Task<Refusal?> CheckMayEditCauses(this IInstallationArea area, CancellationToken ct) =>
-        await area.CheckCovered("案由库", "法制审核起草，再由另一名法制审核人员或者局领导确认", ct) is { } beyond
+        await area.CheckCovered("案由库", "法制审核起草，再由另一名法制审核人员或局领导确认", ct) is { } beyond
             ? Refusal.OfCaller("rule-beyond-area", beyond.Message)
             : null;
 
     /// <summary>Checks that the caller may act as the second person. A small bureau has only one lawyer, so a head may also do so.</summary>
     public static async Task<Refusal?> CheckSecondPerson(this IInstallationArea area, CauseDraft draft, UnitOfWork work) =>
         !work.Caller.May(Permission.ConfirmRules) && !work.Caller.May(Permission.DecideCases)
-            ? Refusal.OfCaller("no-duty", "案由草案由法制审核人员或者局领导核对。")
-        : draft.IsWrittenBy(work.Caller) ? Refusal.OfCaller("own-draft", "起草人不能核对自己的草案，请另一名法制审核人员或者局领导核对。")
+            ? Refusal.OfCaller("no-duty", "案由草案由法制审核人员或局领导核对。")
+        : draft.IsWrittenBy(work.Caller) ? Refusal.OfCaller("own-draft", "起草人不能核对自己的草案，请另一名法制审核人员或局领导核对。")
         : await area.CheckMayEditCauses(work.Cancellation);
 }
 
@@ -38,7 +38,7 @@ internal sealed class SubmitCause(IInstallationArea area, CauseReader reader) : 
         if (await reader.ListFaults(entity.ReadEntry(), work.Cancellation) is [_, ..] faults)
             return Refusal.Of("cause-unfit", string.Concat(faults.Take(5).Select(fault => fault.Says)));
         if (!entity.FollowsRelease && CauseVersions.AreEqual(CauseVersions.Read(entity.BeforeText), entity.ReadEntry()))
-            return Refusal.Of("cause-unchanged", "草案与在用的版本相同，不必确认。不再修改的，请放弃草案。");
+            return Refusal.Of("cause-unchanged", "草案与在用的版本相同，不必确认。如不再修改，请放弃草案。");
         entity.AddWriter(work.Caller);
         (entity.DraftedBy, entity.DraftedByName, entity.Reason, entity.MovedAt) = (work.Caller.PersonId, work.Caller.Name, request.Reason.Trim(), work.Now);
         return null;
@@ -63,7 +63,7 @@ internal sealed class ConfirmCause(IInstallationArea area, CauseReader reader, I
         if (await reader.ListFaults(entity.ReadEntry(), work.Cancellation) is [var fault, ..])
             return Refusal.Of("cause-unfit", $"{fault.Says}请退回起草人修改。");
         if (!request.DespiteText && reader.CheckCitations(entity.ReadEntry()).FirstOrDefault(check => check.Result == TextAgreement.Differs) is { } differs)
-            return Refusal.OfField("cause-differs", "despiteText", $"{differs.Says}请退回修改；核对后认为草案无误的，请勾选后再确认。");
+            return Refusal.OfField("cause-differs", "despiteText", $"{differs.Says}请退回修改；如核对后认为草案无误，请勾选后再确认。");
         (entity.ConfirmedByName, var submittedAt, entity.MovedAt) = (work.Caller.Name, entity.MovedAt, work.Now);
         var text = CauseVersions.WriteLawFile(entity, await home.FindBureauName(work.Cancellation) ?? "本局", work.Caller.Name, work.Today);
         work.AddHistory($"确认启用本局第{entity.Number}版{(request.DespiteText ? "（已知与导入的原文不一致）" : "")}")
@@ -98,7 +98,7 @@ internal sealed class RecallCause(IInstallationArea area) : EntityAction<CauseDr
     public override async Task<Refusal?> Guard(CauseDraft entity, UnitOfWork work) =>
         entity.IsWrittenBy(work.Caller)
             ? await area.CheckMayEditCauses(work.Cancellation)
-            : Refusal.OfCaller("not-drafter", "草案由起草人取回。您认为要改的，请退回。");
+            : Refusal.OfCaller("not-drafter", "草案由起草人取回。如需修改，请退回。");
 
     public override Task<Refusal?> Execute(CauseDraft entity, EmptyRequest request, UnitOfWork work)
     {

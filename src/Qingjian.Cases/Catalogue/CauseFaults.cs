@@ -53,26 +53,26 @@ internal sealed partial class CauseFaults(CauseCatalogue catalogue, Func<string,
         if (entry.Name.Length is 0 or > 60)
             yield return "请填写案由的名称，不超过60个字。";
         else if (entry.Name.Any(sign => sign is '/' or '(' or ')' or '（' or '）' or ':' or '：'))
-            yield return "案由的名称要写进文书，请不要用斜线、括号和冒号。";
+            yield return "案由的名称将写入文书，请勿使用斜线、括号和冒号。";
         else if (catalogue.All.FirstOrDefault(row => row.Code != entry.Code && row.Name == entry.Name) is { } twin)
-            yield return $"已有同名的案由（{twin.Code}）。同一行为请到那个案由里加一条依据，不同的行为请换一个名称。";
+            yield return $"已有同名的案由（{twin.Code}）。同一行为请在该案由中添加一条依据，不同的行为请更换名称。";
         if (!CauseChanges.Elements.ContainsKey(entry.Element))
             yield return "请选择案由的类别。";
         if (entry.Bases.Count == 0)
-            yield return "案由至少要有一条依据。不再适用的依据请填写最后一日，不要删除。";
+            yield return "案由至少须有一条依据。不再适用的依据请填写最后一日，请勿删除。";
         if (entry.Words.Count > 200 || entry.Words.Any(word => word.Length > 30))
             yield return "俗称最多200个，每个不超过30个字。";
         if (entry.Told.Count > 100 || entry.Told.Append(entry.Hint).Any(IsTooLong))
             yield return $"典型案情最多100条；每一条和与相近案由的区别都不超过{LongestText}个字。";
         if (entry.Proves.Count > 12 || entry.Proves.Any(each => each.Name.Length == 0 || each.How.Length == 0 || IsTooLong(each.Name) || IsTooLong(each.How)))
-            yield return $"每个证明要件请写明要证明什么、通常用什么证明，各不超过{LongestText}个字；最多12个。";
+            yield return $"每个证明要件请填写证明对象和常用证据，各不超过{LongestText}个字；最多12个。";
         if (entry.Assignments.Count > 50 || entry.Assignments.Any(each => each.Document.Length < 4 || IsTooLong(each.Document)))
-            yield return $"本地分工的文件请写明名称、文号和条款，不超过{LongestText}个字；最多50份。";
+            yield return $"本地分工的文件请填写名称、文号和条款，不超过{LongestText}个字；最多50份。";
         if (entry.Assignments.Any(each => each.Area is not { } area || !isServedArea(area) || each.From is null || each.Until < each.From))
             yield return "请为每份分工的文件选择适用区域，填写施行日期；最后一日不能早于施行日期。";
         var sorts = Enum.GetNames<EvidenceSort>().Select(name => name.ToLowerInvariant());
         if (!AreValidKeys(entry.Proves.Select(each => each.Id)) || entry.Proves.SelectMany(each => each.ShownBy).Except(sorts).Any())
-            yield return "证明要件有重复的，或者证据种类不对，请删除后重新添加。";
+            yield return "证明要件重复或证据种类不正确，请删除后重新添加。";
         if (entry.Bases.GroupBy(basis => basis.Key()).Any(same => same.Count() > 1) || entry.Bases.Any(basis => basis.Item is { } item && !Id.IsMatch(item)))
             yield return "同一种法规的同一情形有两条依据，请删除一条后重新添加。";
     }
@@ -85,22 +85,22 @@ internal sealed partial class CauseFaults(CauseCatalogue catalogue, Func<string,
             yield return "请填写处罚依据。";
         var cited = CauseCheck.ListCitations(basis).Select(claim => claim.Cited).Distinct();
         foreach (var text in cited.Where(text => IsTooLong(text) || Citation.Parse(text)?.Any(IsUnreadable) != false))
-            yield return $"读不出“{text[..Math.Min(text.Length, 40)]}”是哪一条。请写明法规名称和条、款、项，例如“陕西省大气污染防治条例第58条第2款”。";
+            yield return $"无法识别条款“{text[..Math.Min(text.Length, 40)]}”。请填写法规名称和条、款、项，例如“陕西省大气污染防治条例第58条第2款”。";
         var penaltyArticles = basis.Tiers.SelectMany(tier => tier.Further.Select(each => each.Article).Append(tier.Penalty).Append(tier.Persons?.Penalty));
         if (SourcesOfLaw.CheckNames(penaltyArticles.Prepend(basis.Penalty).SelectMany(text => Citation.Parse(text ?? "") ?? [])) is { } notLaw)
             yield return notLaw;
         if (basis.Detention.Any(ground => ground.Article.Length == 0))
             yield return "请填写移送拘留的条款。";
         if (basis.Title is not { Length: <= 40 })
-            yield return "请填写案件名称用语（“某公司……案”中间的话），不超过40个字。";
+            yield return "请填写案件名称用语（“某公司……案”中间的文字），不超过40个字。";
         if (new[] { basis.ItemName, basis.Orders, basis.Authority, basis.Note }.Concat(basis.Detention.Select(ground => ground.When)).Any(IsTooLong))
             yield return $"情形、责令的内容、处罚机关和说明各不超过{LongestText}个字。";
         if (basis is { Item: not null, ItemName: null } && entry.Bases.Count(each => each.Regime == basis.Regime) > 1)
-            yield return "同一种法规有几条依据，请写明这一条管哪种情形。";
+            yield return "同一种法规有多条依据，请填写本条的适用情形。";
         if (basis.Tiers.Count == 0 || !AreValidKeys(basis.Tiers.Skip(1).Select(tier => tier.Id ?? "")))
-            yield return "每条依据至少要有一个档次，档次不能重复。";
+            yield return "每条依据至少须有一个档次，档次不能重复。";
         if (basis.Regime == CauseBasis.Local && (basis.Area is not { } area || !isServedArea(area)))
-            yield return "请选择这部地方法规的适用区域：本省、本市或者辖区内的一个地方。";
+            yield return "请选择该地方法规的适用区域：本省、本市或辖区内的一个地方。";
         foreach (var message in CheckDays(entry, basis))
             yield return message;
 
@@ -133,19 +133,19 @@ internal sealed partial class CauseFaults(CauseCatalogue catalogue, Func<string,
     private static IEnumerable<string> CheckTier(CauseBasis basis, FineTier tier)
     {
         if (basis.Tiers.Count > 1 && tier is { When: null, If: null, Parties.Count: 0 } && !ReferenceEquals(tier, basis.Tiers[0]))
-            yield return "有几个档次的，请写明这一档的适用条件或者当事人。";
+            yield return "如有多个档次，请填写该档的适用条件或当事人。";
         if (tier is { Fine: null, Further.Count: 0, Persons: null } && basis.Note is null)
-            yield return "请填写罚款幅度，或者选择条文规定的其他处罚；条文都没有规定的，请在说明里写明。";
+            yield return "请填写罚款幅度，或选择条文规定的其他处罚；如条文均未规定，请在说明中注明。";
         List<FurtherPenalty> further = [.. tier.Further, .. tier.Persons?.Further ?? []];
         if (further.Exists(each => each.Kinds.Count == 0 || each.Kinds.Except(FurtherPenalty.Known).Any()))
             yield return "其他处罚请从列出的种类中选择。";
         var conditions = further.Select(each => (each.If, each.When)).Append((tier.If, tier.When)).Append((tier.Persons?.If, tier.Persons?.When)).ToList();
         if (conditions.Exists(each => each.Item1 == Aggravation.Other && each.Item2 is null))
-            yield return "选了“其他情形”的，请按条文写明是什么情形。";
+            yield return "如选了“其他情形”，请按条文填写具体情形。";
         if (conditions.Exists(each => IsTooLong(each.Item2)) || IsTooLong(tier.Title) || IsTooLong(tier.Persons?.Who))
             yield return $"适用条件等文字各不超过{LongestText}个字。";
         if (tier.Persons is { Who.Length: 0 })
-            yield return "请写明对哪些责任人罚款，例如“直接负责的主管人员和其他直接责任人员”。";
+            yield return "请填写罚款针对的责任人，例如“直接负责的主管人员和其他直接责任人员”。";
         if (tier.Fine is { } fine && CheckFine(fine) is { } message)
             yield return $"罚款{message}";
         if (tier.Persons is { } persons && CheckFine(persons) is { } personsMessage)
@@ -154,7 +154,7 @@ internal sealed partial class CauseFaults(CauseCatalogue catalogue, Func<string,
 
     private static string? CheckFine(StatutoryFine fine) =>
         !NeedsBaseName(fine) && !FixedBaseKinds.Contains(fine.Basis) ? "请选择计算方式。"
-        : NeedsBaseName(fine) && fine.Of is not { Length: <= 60 } ? "请写明按什么计算，例如“违法所得”或者“台”。"
+        : NeedsBaseName(fine) && fine.Of is not { Length: <= 60 } ? "请填写计算基数或单位，例如“违法所得”或“台”。"
         : fine.Max is null ? "请填写最高额；数额固定的，最低额和最高额填同一个数。"
         : !IsBounded(fine) ? "的数额应当大于零，不超过10亿元。请核对单位。"
         : fine.Min > fine.Max || fine.Least > fine.Most ? "的最低额高于最高额，请核对。"

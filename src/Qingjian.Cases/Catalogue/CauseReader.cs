@@ -125,7 +125,7 @@ internal sealed class CauseReader(MattersDb db, Rulebook book, Statutes statutes
             from old in catalogue.ListRows(each.Row.Split('/')[0])
             where old.Key == each.GetRowKey()
             select $"{old.PenaltyArticle}{(each.Only is null ? "" : $"（只限：{each.Only}）")}";
-        return listed.Rows.Count > 0 ? string.Join('；', named.Distinct()) : $"案由库中没有，施行以前的行为不能按它处罚。{listed.Why}";
+        return listed.Rows.Count > 0 ? string.Join('；', named.Distinct()) : $"案由库中没有，施行以前的行为不能据此处罚。{listed.Why}";
     }
 
     // Compares only the ranges. An actual case also weighs its facts and the further penalties.

@@ -54,7 +54,7 @@ internal static class ListCauses
             { "assignable", "须有本地分工", cause => cause.Assignable, true },
             { "own", "本局增改", cause => cause.Own, true },
             { "draft", "有草案", cause => cause.Draft != null, true },
-            { "outdated", "随附版本已更正", cause => cause.Outdated, true },
+            { "outdated", "系统内置版本已更正", cause => cause.Outdated, true },
         },
         ["name"] = new("案由", 40),
         ["id"] = new("编号", 8),
@@ -71,13 +71,13 @@ internal static class ListCauses
     /// <summary>The label that lists and pages show for the version in force.</summary>
     public static string EditionOf(CauseDraft? last, CauseEntry? inForce, CauseEntry? shipped) =>
         inForce is null ? "尚未启用"
-        : ReferenceEquals(inForce, shipped) ? "随附版本"
+        : ReferenceEquals(inForce, shipped) ? "系统内置版本"
         : last is null ? "本地文件"
         : $"本局第{last.Number}版";
 
     private static ColouredLabel StateOf(Row row) =>
         row.Draft is { } draft ? new ColouredLabel($"草案{draft.InChinese()}", Tone.Near)
-        : row.Outdated ? new ColouredLabel("随附版本已更正", Tone.Bad)
+        : row.Outdated ? new ColouredLabel("系统内置版本已更正", Tone.Bad)
         : row.Holds ? new ColouredLabel("现行", Tone.Good)
         : new ColouredLabel("不在施行期", Tone.Paused);
 

@@ -40,7 +40,7 @@ internal static class TrialDecision
         if (row.Tiers.ElementAtOrDefault(tier ?? 0) is not { } terms)
             return Refusal.NotFound;
         if (cause.Reading.Faults.Count > 0)
-            return Refusal.Of("cause-unfinished", $"草案还有{cause.Reading.Faults.Count}处要补全或者改正，改好后才能试出决定书。");
+            return Refusal.Of("cause-unfinished", $"草案还有{cause.Reading.Faults.Count}处需补全或改正，完成后方可试生成决定书。");
         var day = Statutes.DayFor(db.Today, row.From, row.Until);
         var chosen = LawCandidate.Of(new Cause(cause.Entry, row, book.Rules[0]), terms, day);
         var choice = new LawChoice(chosen.ViolatedLaw.Length > 0 ? chosen : chosen with { ViolatedLaw = "由承办人填写的条款" }, [chosen], "", "", db.Now)

@@ -11,14 +11,14 @@ internal sealed class ApplyForDeferral(CaseServices services, Debts debts, FileS
         [FormField("经济困难的情况", MaxLength = 2000)] string Hardship,
         [FormField("申请的缴纳安排", Example = "例如：分三期，每月月底前缴纳13万元")] string Wish,
         [FormField("书面申请和困难证明")] IReadOnlyList<string> FileIds,
-        [FormField("申请日期", Optional = true, Hint = "执法人员登记书面申请时填写；不填为今天")] DateOnly? AppliedOn = null
+        [FormField("申请日期", Optional = true, Hint = "执法人员登记书面申请时填写；不填默认为今天")] DateOnly? AppliedOn = null
     ) : IRequest;
 
     protected override Rule<CaseWork>[] Rules =>
         [
             new(
                 "nothing-owed",
-                "还有罚款没有缴纳",
+                "尚有罚款未缴纳",
                 "",
                 async it => !((await debts.LoadDebt(it.Case, it.Today, it.Cancellation))?.Principal.Yuan > 0),
                 "本案没有未缴的罚款，无须申请。"
@@ -29,7 +29,7 @@ internal sealed class ApplyForDeferral(CaseServices services, Debts debts, FileS
             new("deferral-open", "没有等待答复的申请", "", it => it.Case.Execution?.Deferral is { AnsweredOn: null }, "已经提出申请，请等待答复。"),
             new(
                 "deferral-granted",
-                "还没有批准过延期（分期）缴纳",
+                "尚未批准过延期（分期）缴纳",
                 "",
                 it => it.Case.Execution?.Deferral is { Plan.Count: > 0 },
                 "已经批准延期（分期）缴纳，请按通知书缴纳。"
@@ -44,7 +44,7 @@ internal sealed class ApplyForDeferral(CaseServices services, Debts debts, FileS
                 "申请日期在收到决定书之后，不晚于今天",
                 "",
                 it => GetApplicationDay(it.Work, it.Request.AppliedOn) is var on && (on < it.Case.Decision!.ReceivedOn || on > it.Today),
-                "申请日期应在收到决定书之后、今天之前。"
+                "申请日期不得早于收到决定书之日，不得晚于今天。"
             )
             {
                 Field = "appliedOn",

@@ -48,13 +48,13 @@ internal sealed class ApproveDeferral(CaseServices services, Debts debts, CourtW
                 ? $"各期合计 {sum} 元，应等于尚欠罚款 {it.Debt.Principal} 元；延期、分期不减免罚款。"
                 : null
         ),
-        PlanRule("各期在申请之后，一期比一期晚", "", it =>
+        PlanRule("各期在申请之后，逐期递增", "", it =>
             it.Steps[0].On < it.Asked.AppliedOn || it.Steps.Zip(it.Steps.Skip(1)).Any(pair => pair.Second.On <= pair.First.On)
-                ? "各期日期须在申请之后，并且一期比一期晚。"
+                ? "各期日期须在申请之后，并且逐期递增。"
                 : null
         ),
         PlanRule("各期都不早于决定书确定的缴纳期限", "行政处罚法第六十七条、第七十二条", it =>
-            it.Steps[0].On < it.Debt.DueOn ? "各期都不能早于决定书确定的缴纳期限，否则法定期限内就会加处罚款。" : null
+            it.Steps[0].On < it.Debt.DueOn ? "各期都不能早于决定书确定的缴纳期限，否则法定期限内即会加处罚款。" : null
         ),
         PlanRule("最后一期晚于决定书确定的缴纳期限", "", it => it.Steps[^1].On <= it.Debt.DueOn ? "最后一期应晚于决定书确定的缴纳期限，否则无须延期。" : null),
         PlanRule("最后一期不超过五年", "", it => it.Steps[^1].On.Year - it.Asked.AppliedOn.Year > MaxInstalments / 12 ? "最后一期的年份过远，请核对。" : null),

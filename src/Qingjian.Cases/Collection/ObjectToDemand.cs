@@ -10,7 +10,7 @@ internal sealed class ObjectToDemand(CaseServices services, Debts debts, FileSto
         long Version,
         [FormField("陈述申辩的事实和理由", MaxLength = 2000)] string Text,
         [FormField("书面意见和证据", Optional = true)] IReadOnlyList<string>? FileIds = null,
-        [FormField("收到日期", Optional = true, Hint = "不填为今天")] DateOnly? On = null
+        [FormField("收到日期", Optional = true, Hint = "不填默认为今天")] DateOnly? On = null
     ) : IRequest;
 
     protected override Task<bool> IsOffered(CaseWork work) => PassesRules(work);
@@ -25,7 +25,7 @@ internal sealed class ObjectToDemand(CaseServices services, Debts debts, FileSto
                 it => it.Case.Execution!.Objections is [.., { AnsweredOn: null }],
                 "已经提出陈述申辩，请等待复核。"
             ),
-            new("nothing-owed", "还有款项没有缴清", "", async it => (await debts.GetAmountOwed(it)).Yuan <= 0, "款项已经缴清，无须陈述申辩。"),
+            new("nothing-owed", "尚有款项未缴清", "", async it => (await debts.GetAmountOwed(it)).Yuan <= 0, "款项已经缴清，无须陈述申辩。"),
         ];
 
     protected override Rule<CaseRequest<Request>>[] RequestRules =>
@@ -35,7 +35,7 @@ internal sealed class ObjectToDemand(CaseServices services, Debts debts, FileSto
                 "收到日期在催告书送达之后，不晚于今天",
                 "",
                 it => GetReceivedDay(it.Work, it.Request) is var on && (on < it.Case.Execution!.DemandedOn || on > it.Today),
-                "收到日期应在催告书送达之后、今天之前。"
+                "收到日期不得早于催告书送达之日，不得晚于今天。"
             )
             {
                 Field = "on",

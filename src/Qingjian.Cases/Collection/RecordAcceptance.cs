@@ -17,7 +17,7 @@ internal sealed class RecordAcceptance(CaseServices services, Debts debts) : Cas
 
     protected override Rule<CaseWork>[] Rules =>
         [
-            new("court-accepted", "还没有登记法院受理", "", it => it.Case.Execution?.CourtAcceptedOn is not null, "已经登记法院受理。"),
+            new("court-accepted", "尚未登记法院受理", "", it => it.Case.Execution?.CourtAcceptedOn is not null, "已经登记法院受理。"),
             new(
                 "court-not-asked",
                 "已经申请强制执行",
@@ -37,7 +37,7 @@ internal sealed class RecordAcceptance(CaseServices services, Debts debts) : Cas
                 "受理日期在申请之后",
                 "",
                 it => it.Request.On < (it.Case.Execution!.AppliedToCourtOn ?? it.Case.Decision!.On),
-                "受理日期应在申请之后、今天之前。"
+                "受理日期不得早于申请日期，不得晚于今天。"
             )
             {
                 Field = "on",

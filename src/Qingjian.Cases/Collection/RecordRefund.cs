@@ -35,7 +35,7 @@ internal sealed class RecordRefund(CaseServices services, Debts debts) : CaseAct
                 async it =>
                     await debts.LoadBook(it.Case, it.Work.Cancellation) is var book
                     && book.BalanceOn(it.Request.On).ToRefund < book.BalanceOn(it.Today).ToRefund,
-                "退款日期应在应退之日以后、今天之前。"
+                "退款日期不得早于应退之日，不得晚于今天。"
             )
             {
                 Field = "on",

@@ -10,17 +10,17 @@ internal sealed class RecordRejection(CaseServices services, Debts debts) : Case
         long Version,
         [FormField("裁定日期", NotFuture = true, Code = "court-day")] DateOnly On,
         [FormField("不予受理的理由", MaxLength = 1000)] string Reason,
-        [FormField("收到裁定的日期", Optional = true, NotFuture = true, Hint = "不填为裁定日期。申请复议的期限自该日起算")] DateOnly? ReceivedOn = null
+        [FormField("收到裁定的日期", Optional = true, NotFuture = true, Hint = "不填默认为裁定日期。申请复议的期限自该日起算")] DateOnly? ReceivedOn = null
     ) : IRequest, IHasReason;
 
     protected override Task<bool> IsOffered(CaseWork work) => PassesRules(work);
 
     protected override Rule<CaseWork>[] Rules =>
-        [new("court-accepted", "法院还没有受理", "", it => it.Case.Execution?.CourtAcceptedOn is not null, "法院已经受理，请登记法院的裁定。")];
+        [new("court-accepted", "法院尚未受理", "", it => it.Case.Execution?.CourtAcceptedOn is not null, "法院已经受理，请登记法院的裁定。")];
 
     protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
-            new("court-day", "裁定日期在申请之后", "", it => it.Request.On < it.Case.Execution!.AppliedToCourtOn, "裁定日期应在申请之后、今天之前。")
+            new("court-day", "裁定日期在申请之后", "", it => it.Request.On < it.Case.Execution!.AppliedToCourtOn, "裁定日期不得早于申请日期，不得晚于今天。")
             {
                 Field = "on",
             },

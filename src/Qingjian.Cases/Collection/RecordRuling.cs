@@ -13,7 +13,7 @@ internal sealed class RecordRuling(CaseServices services, Debts debts, FileStore
         [FormField("裁定书文号", MaxLength = 60)] string Number,
         [FormField("裁定的理由", MaxLength = 1000)] string Reason,
         [FormField("裁定书")] IReadOnlyList<string> FileIds,
-        [FormField("收到裁定的日期", Optional = true, NotFuture = true, Hint = "不填为裁定日期。对不予执行申请复议的期限自该日起算")]
+        [FormField("收到裁定的日期", Optional = true, NotFuture = true, Hint = "不填默认为裁定日期。对不予执行申请复议的期限自该日起算")]
             DateOnly? ReceivedOn = null
     ) : IRequest, IHasReason;
 
@@ -30,10 +30,10 @@ internal sealed class RecordRuling(CaseServices services, Debts debts, FileStore
             ),
             new(
                 "nothing-owed",
-                "还有款项没有缴清或者核销",
+                "尚有款项未缴清或核销",
                 "",
                 async it => it.Case.Execution!.ListStandingRulings().Count > 0 && (await debts.GetAmountOwed(it)).Yuan == 0,
-                "款项已经缴清或者核销，没有需要登记的裁定。"
+                "款项已经缴清或核销，没有需要登记的裁定。"
             ),
         ];
 
@@ -45,7 +45,7 @@ internal sealed class RecordRuling(CaseServices services, Debts debts, FileStore
                 "裁定日期在受理和前一份裁定之后",
                 "",
                 it => it.Request.On < (it.Case.Execution!.Rulings is [.., var last] ? last.On : it.Case.Execution.CourtAcceptedOn),
-                "裁定日期应在受理和前一份裁定之后、今天之前。"
+                "裁定日期不得早于受理日期和前一份裁定的日期，不得晚于今天。"
             )
             {
                 Field = "on",
@@ -60,7 +60,7 @@ internal sealed class RecordRuling(CaseServices services, Debts debts, FileStore
         (IsFirst: it.Case.Execution!.ListStandingRulings().Count == 0, EndsEnforcement: it.Request.Result is RulingResult.Resting or RulingResult.Ended) switch
         {
             (IsFirst: true, EndsEnforcement: true) => "请先登记是否准予执行的裁定。",
-            (IsFirst: false, EndsEnforcement: false) => "已经登记准予执行的裁定，此后只能登记终结本次执行程序或者终结执行。",
+            (IsFirst: false, EndsEnforcement: false) => "已经登记准予执行的裁定，此后只能登记终结本次执行程序或终结执行。",
             _ => null,
         };
 

@@ -18,7 +18,7 @@ internal sealed class AddSpecialMember(CaseServices services, IOfficers officers
     protected override async Task<Refusal?> Execute(SpecialCase procedure, Request request, CaseWork work)
     {
         if (procedure.HasMember(request.PersonId))
-            return Refusal.OfField("member-twice", "personId", "这位人员已在专案组中。");
+            return Refusal.OfField("member-twice", "personId", "该人员已在专案组中。");
         if ((await officers.ListColleagues(procedure.Division, work.Cancellation)).FirstOrDefault(each => each.PersonId == request.PersonId) is not { } person)
             return Refusal.OfField("member-unknown", "personId", "请从本市在岗的人员中选择。");
         procedure.Members = [.. procedure.Members, new(person.PersonId, person.Name, request.Part.Trim())];

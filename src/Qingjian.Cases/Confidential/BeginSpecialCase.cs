@@ -9,7 +9,7 @@ internal sealed class BeginSpecialCase(CaseServices services) : CaseAction<Begin
         long Version,
         [FormField<SpecialCase>(Example = "例如：“9·08”丹江偷排专案")] string Name,
         [FormField<SpecialCase>] string Aim,
-        [FormField("保密", Optional = true, Hint = "保密期间，专案组以外的人员查不到本案及其线索、任务和笔录；须派发、审查、审批的人员，请加入专案组")]
+        [FormField("保密", Optional = true, Hint = "保密期间，专案组以外的人员无法查看本案及其线索、任务和笔录；须派发、审查、审批的人员，请加入专案组")]
             bool Sealed
     ) : IRequest;
 
@@ -19,7 +19,7 @@ internal sealed class BeginSpecialCase(CaseServices services) : CaseAction<Begin
         [
             new(
                 "special-open",
-                "还没有专案组",
+                "尚无专案组",
                 "",
                 async it => (await it.SubProcedures()).Any(procedure => procedure is SpecialCase { State: SpecialState.Working }),
                 "本案已有专案组。"

@@ -15,7 +15,7 @@ internal sealed class FinishSpecialTask(CaseServices services) : SubProcedureAct
     protected override Task<Refusal?> Execute(SpecialCase procedure, Request request, CaseWork work)
     {
         if (procedure.Tasks.FirstOrDefault(each => each.Number == request.Number && CanFinish(each, work.Caller)) is not { } task)
-            return Task.FromResult<Refusal?>(Refusal.OfField("task-unknown", "number", "这不是交给您的、尚未完成的任务，请核对序号。"));
+            return Task.FromResult<Refusal?>(Refusal.OfField("task-unknown", "number", "该任务未分配给您或已经完成，请核对序号。"));
         procedure.Tasks = [.. procedure.Tasks.Select(each => each == task ? task with { Result = request.Result.Trim(), DoneOn = work.Today } : each)];
         work.AddHistory($"完成任务：{task.What}{(work.Today > task.DueOn ? $"（逾期{work.Today.DayNumber - task.DueOn.DayNumber}日）" : "")}", request.Result);
         return Task.FromResult<Refusal?>(null);

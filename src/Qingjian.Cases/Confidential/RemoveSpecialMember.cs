@@ -13,7 +13,7 @@ internal sealed class RemoveSpecialMember(CaseServices services) : SubProcedureA
     protected override async Task<Refusal?> Execute(SpecialCase procedure, Request request, CaseWork work)
     {
         if (procedure.Members.FirstOrDefault(each => each.PersonId == request.PersonId) is not { } member)
-            return Refusal.OfField("member-unknown", "personId", "这位人员不在专案组中。");
+            return Refusal.OfField("member-unknown", "personId", "该人员不在专案组中。");
         if (work.Caller.Is(member.PersonId) || work.Case.IsHandledBy(member.PersonId))
             return Refusal.OfField("member-needed", "personId", "不能调出自己和本案的承办人。");
         if (procedure.Tasks.Any(task => task.PersonId == member.PersonId && task.DoneOn is null))
@@ -21,7 +21,7 @@ internal sealed class RemoveSpecialMember(CaseServices services) : SubProcedureA
         procedure.Members = [.. procedure.Members.Where(each => each != member)];
         await work.Reseal(procedure);
         if (procedure.HasMember(member.PersonId))
-            return Refusal.OfField("member-busy", "personId", $"{member.Name}正在执行本案的检查任务，请等任务反馈或者改派以后再调出。");
+            return Refusal.OfField("member-busy", "personId", $"{member.Name}正在执行本案的检查任务，请等任务反馈或改派以后再调出。");
         work.AddHistory($"调出成员{member.Name}");
         return null;
     }

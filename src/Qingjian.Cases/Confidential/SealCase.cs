@@ -11,7 +11,7 @@ internal sealed class SealCase(CaseServices services) : SubProcedureAction<Speci
     protected override async Task<Refusal?> Guard(SpecialCase procedure, CaseWork work) =>
         procedure.IsSealed ? Refusal.Of("sealed-already", "本案已经保密。")
         : Sealing.SealableStates.Contains(work.Case.State) ? Sealing.CheckSealable(work.Case) ?? await work.CheckNoStake()
-        : Refusal.Of("seal-too-late", "案件已作出决定或者已经终结，不能再设为保密。");
+        : Refusal.Of("seal-too-late", "案件已作出决定或已经终结，不能再设为保密。");
 
     protected override async Task<Refusal?> Execute(SpecialCase procedure, ReasonRequest request, CaseWork work)
     {

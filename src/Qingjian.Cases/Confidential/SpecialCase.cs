@@ -51,7 +51,7 @@ internal sealed class SpecialCase : SubProcedure, IStateful<SpecialState>
 
     public bool HasMember(string personId) => Members.Any(member => member.PersonId == personId);
 
-    public Refusal? CheckMember(Caller caller) => HasMember(caller.PersonId) ? null : Refusal.OfCaller("not-member", "这一步由专案组成员办理。");
+    public Refusal? CheckMember(Caller caller) => HasMember(caller.PersonId) ? null : Refusal.OfCaller("not-member", "该步骤由专案组成员办理。");
 
     public override InboxSummary DescribeForInbox() =>
         new(
@@ -83,6 +83,6 @@ internal sealed class SpecialCase : SubProcedure, IStateful<SpecialState>
         ];
         return taskEntries.Count > 0
             ? taskEntries
-            : [new InboxEntry("安排任务或者作出总结", ActedAt) { Permission = Permission.DecideCases, People = [.. Members.Select(each => each.PersonId)] }];
+            : [new InboxEntry("安排任务或作出总结", ActedAt) { Permission = Permission.DecideCases, People = [.. Members.Select(each => each.PersonId)] }];
     }
 }

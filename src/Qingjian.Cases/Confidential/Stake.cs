@@ -23,6 +23,6 @@ internal static class Stake
     /// <summary>Checks that the caller may set or lift the seal, or change the team of a sealed case.</summary>
     public static async Task<Refusal?> CheckNoStake(this CaseWork work) =>
         work.Caller.IsAmong(await ListHolderIds(new(work.Case.EnterpriseId, work.Case.Roles, work.Case.Recusal), work.Db, work.Cancellation))
-            ? Refusal.OfCaller("own-case", "您是本案的调查人员，或者与本案有应当回避的情形，不能决定本案是否保密、由谁查看。请由其他局领导办理。")
+            ? Refusal.OfCaller("own-case", "您是本案的调查人员，或与本案有应当回避的情形，不能决定本案是否保密、由谁查看。请由其他局领导办理。")
             : null;
 }

@@ -9,7 +9,7 @@ internal sealed class UnsealCase(CaseServices services) : SubProcedureAction<Spe
     protected override Task<bool> IsOffered(SpecialCase procedure, CaseWork work) => Task.FromResult(procedure.IsSealed);
 
     protected override async Task<Refusal?> Guard(SpecialCase procedure, CaseWork work) =>
-        procedure.IsSealed ? await work.CheckNoStake() : Refusal.Of("not-sealed", "本案没有保密。");
+        procedure.IsSealed ? await work.CheckNoStake() : Refusal.Of("not-sealed", "本案未设为保密。");
 
     protected override async Task<Refusal?> Execute(SpecialCase procedure, ReasonRequest request, CaseWork work)
     {

@@ -21,7 +21,7 @@ internal sealed class CorrectCase(CaseServices services, Debts debts)
             var caseFile = correction.Entity;
             var changesState =
                 caseFile.State == CaseState.Closed
-                    ? isOwed && correction.Decide("结案", "款项没有缴清，结案的理由不再成立；恢复执行后才能催告、申请强制执行", "撤销结案，恢复执行")
+                    ? isOwed && correction.Decide("结案", "款项未缴清，结案的理由不再成立；恢复执行后才能催告、申请强制执行", "撤销结案，恢复执行")
                     : caseFile is { State: CaseState.InExecution, Execution: { Payments.Count: 0, Deferral: null } };
             if (!changesState)
                 return Task.FromResult<Refusal?>(null);
@@ -36,7 +36,7 @@ internal sealed class CorrectCase(CaseServices services, Debts debts)
         var why = await Correct(correction, caseFile, isOwed =>
         {
             if (isOwed && caseFile.State == CaseState.Closed)
-                correction.NoteUnlawful("结案", "结案时罚款没有缴清。请通知当事人补缴，并在这里“登记缴款”");
+                correction.NoteUnlawful("结案", "结案时罚款未缴清。请通知当事人补缴，并在此处“登记缴款”");
             return Task.FromResult<Refusal?>(null);
         });
         if (why is null)

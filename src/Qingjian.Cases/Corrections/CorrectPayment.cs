@@ -20,7 +20,7 @@ internal static class CorrectPayment
                 yield return new($"{key}confiscated", groupTitle, "没收款（元）", payment.Confiscated);
             yield return new($"{key}receiptNo", groupTitle, "票据号", payment.ReceiptNo) { MaxLength = 60 };
             yield return new($"{key}channel", groupTitle, "缴款方式", payment.Channel) { MaxLength = 60 };
-            yield return new($"{key}withdrawn", groupTitle, "撤回这笔缴款", Value: false);
+            yield return new($"{key}withdrawn", groupTitle, "撤回该笔缴款", Value: false);
         }
     }
 
@@ -37,12 +37,12 @@ internal static class CorrectPayment
         if (await debts.LoadAccount(caseFile, work.Cancellation) is not { } account)
             return null;
         if (account.Payments.FirstOrDefault(each => each.On < account.From) is { } early)
-            return Refusal.Of("payment-day", $"{BeijingTime.InChinese(early.On)}的缴款早于收到决定书的日期。请核对；两个日期都记错的，一并更正。");
+            return Refusal.Of("payment-day", $"{BeijingTime.InChinese(early.On)}的缴款早于收到决定书的日期。请核对；如两个日期均有误，请一并更正。");
         foreach (var (was, now) in changed)
         {
             if (now is null)
             {
-                correction.NoteConsequence($"票据{was.ReceiptNo}", "不再计入本案，也不产生退款；属于别的案件的，请在那个案件登记");
+                correction.NoteConsequence($"票据{was.ReceiptNo}", "不再计入本案，也不产生退款；如属于其他案件，请在相应案件中登记");
                 continue;
             }
             // A late fee that was really paid is kept even if the corrected day incurs less. The excess then has to be refunded.

@@ -43,7 +43,7 @@ internal sealed class CorrectSeizure(MattersDb db, Rulebook book, MeasureLaw law
         {
             var on = correction.Part($"applied.{clock.Id}", clock.StartOn);
             if (on < BeijingTime.DayOf(at) || on > (clock.DoneOn ?? today))
-                return Refusal.Of("measure-time", "收到解除申请的日期应在实施之后，不晚于今天和答复的那天。");
+                return Refusal.Of("measure-time", "收到解除申请的日期应在实施之后，不晚于今天和答复日期。");
             if (redating.MoveStart(clock, on) is { } failed)
                 return failed;
         }
@@ -69,7 +69,7 @@ internal sealed class CorrectSeizure(MattersDb db, Rulebook book, MeasureLaw law
             ),
         ];
         if (at != was || correction.HasPart("thing."))
-            correction.NoteUnchanged("决定书、清单和现场笔录", "写的是更正前的内容，请在案件里“补正文书”并送达");
+            correction.NoteUnchanged("决定书、清单和现场笔录", "写的是更正前的内容，请在案件中“补正文书”并送达");
         procedure.RecordActivity(procedure.ActedAt, clocks.Where(clock => clock.DoneOn is null));
         return null;
     }
@@ -82,7 +82,7 @@ internal sealed class CorrectSeizure(MattersDb db, Rulebook book, MeasureLaw law
         if (term.DueOn < (procedure.EndedOn ?? today))
             correction.NoteUnlawful(
                 "查封扣押的期限",
-                $"期限至{term.Shown}，到期没有解除（行政强制法第二十八条）{(procedure.EndedOn is null ? "，请立即解除" : "")}"
+                $"期限至{term.Shown}，到期未解除（行政强制法第二十八条）{(procedure.EndedOn is null ? "，请立即解除" : "")}"
             );
         else if (procedure.State == SeizureState.Overdue)
         {
@@ -110,7 +110,7 @@ internal sealed class CorrectSeizure(MattersDb db, Rulebook book, MeasureLaw law
             .SingleAsync(correction.Work.Cancellation);
         // The term's clock was opened when the seizure was entered, so the start cannot be later than that.
         if (day < foundOn || at > term.OpenedAt || procedure.Tests.Exists(test => test.From < day))
-            return Refusal.Of("measure-time", "实施时间应在发现违法行为之后，不晚于登记实施的时间和检测开始的那天。");
+            return Refusal.Of("measure-time", "实施时间应在发现违法行为之后，不晚于登记实施的时间和检测开始日期。");
         (procedure.InEffectAt, procedure.HaltedOn) = (at, procedure.HaltedOn is null ? null : day);
         if (clocks.Find(clock => clock.Key == Seizure.Backfill) is { } backfill)
         {
@@ -120,9 +120,9 @@ internal sealed class CorrectSeizure(MattersDb db, Rulebook book, MeasureLaw law
                 Redating.RecordEnd(backfill, done, approved);
         }
         if (OnSite.IsBeforeApproval(at, procedure.ApprovedAt) && !OnSite.IsBeforeApproval(was, procedure.ApprovedAt))
-            correction.NoteUnlawful("审批", "实施早于负责人批准，只有情况紧急才可以（行政强制法第十九条）。请在理由里写明当时的情况");
+            correction.NoteUnlawful("审批", "实施早于负责人批准，仅限情况紧急时（行政强制法第十九条）。请在理由中写明当时的情况");
         if (procedure.HaltedOn is not null && day != BeijingTime.DayOf(was))
-            correction.NoteConsequence("停止排污的日期", $"改为{BeijingTime.InChinese(day)}；有按日连续处罚的，请在该案“重新计罚”");
+            correction.NoteConsequence("停止排污的日期", $"改为{BeijingTime.InChinese(day)}；如有按日连续处罚，请在该案“重新计罚”");
         return redating.MoveStart(term, day) ?? await ApplyTerm(correction, term, law);
     }
 }

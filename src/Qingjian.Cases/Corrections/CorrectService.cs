@@ -16,7 +16,7 @@ namespace Qingjian.Cases.Corrections;
 [Issues(PaperCode.ProofOfService)]
 internal sealed class CorrectService(CaseServices services, Debts debts, Rulebook book, MeasureLaw law)
 {
-    private const string OnPaperOnly = "请在案件里用“补正文书”补正送达回证，写明实际的日期。";
+    private const string OnPaperOnly = "请在案件中用“补正文书”补正送达回证，写明实际的日期。";
 
     // The clocks that start when a paper is served. Other clocks start when it is made.
     private static readonly string[] ServiceClockKeys =
@@ -81,12 +81,12 @@ internal sealed class CorrectService(CaseServices services, Debts debts, Ruleboo
             paper.Service = now;
             if (now.ReceivedOn != was.ReceivedOn && await ApplyReceivedDay(correction, work, paper, was.ReceivedOn, clocks) is { } failed)
                 return failed;
-            correction.NoteConsequence($"《{paper.Title}》的送达回证", "另出一份更正的回证；原回证和当事人签收的凭证留在案卷里");
+            correction.NoteConsequence($"《{paper.Title}》的送达回证", "另出一份更正的回证；原回证和当事人签收的凭证留在案卷中");
             if (!correction.IsPreview)
                 await ReissueProof(work, paper, correction.Reason, clocks);
         }
         foreach (var step in EarlySteps.ListWarnings(caseFile, papers, caseClocks, book).Except(earlyStepsBefore))
-            correction.NoteUnlawful("后面的步骤", $"{step}。案卷自查会列出这一项；请交法制审核，需要的撤销或者作废后重作");
+            correction.NoteUnlawful("后面的步骤", $"{step}。案卷自查会列出该项；请交法制审核，需要的撤销或作废后重作");
         return null;
     }
 
@@ -135,7 +135,7 @@ internal sealed class CorrectService(CaseServices services, Debts debts, Ruleboo
                 earliestDay = notice.OpensOn;
         }
         if (was.Portal is not null && now.Method == ServiceMethod.Electronic)
-            return Refusal.Of("served-by-portal", $"《{paper.Title}》的网上送达由系统记录，不能更正。此前已用其他方式送达的，请把送达方式一并更正。");
+            return Refusal.Of("served-by-portal", $"《{paper.Title}》的网上送达由系统记录，不能更正。如此前已用其他方式送达，请将送达方式一并更正。");
         if (
             now.Method == ServiceMethod.Electronic
             && now.ReceivedOn != was.ReceivedOn
@@ -164,7 +164,7 @@ internal sealed class CorrectService(CaseServices services, Debts debts, Ruleboo
             now.Through
         );
         if (await WaysOfService.Rules.Check((work, paper, serveRequest)) is { } why)
-            return Refusal.Of(why.Code, $"{why.Message}缺的内容请一并更正；缺凭证的，先在案件里“上传送达凭证”。");
+            return Refusal.Of(why.Code, $"{why.Message}缺少的内容请一并更正；如缺少凭证，请先在案件中“上传送达凭证”。");
         var through = await WaysOfService.DescribeChannel(work, paper, serveRequest);
         return now with { Through = through.Length > 0 ? through : null };
 
@@ -179,7 +179,7 @@ internal sealed class CorrectService(CaseServices services, Debts debts, Ruleboo
     {
         var (caseFile, now, redating) = (work.Case, paper.Service!.ReceivedOn, new Redating(work.Db, book, correction.NoteConsequence));
         if (paper.IsDecision() && caseFile.Decision?.PaperId != paper.Id)
-            return Refusal.Of("correction-barred", $"这份决定已经撤销或者变更，按它算出的款项已经结转。{OnPaperOnly}");
+            return Refusal.Of("correction-barred", $"该决定已经撤销或变更，据此计算的款项已经结转。{OnPaperOnly}");
         foreach (var clock in clocks)
         {
             if (clock.PaperId == paper.Id && ServiceClockKeys.Contains(clock.Key) && redating.MoveStart(clock, now) is { } why)
@@ -224,9 +224,9 @@ internal sealed class CorrectService(CaseServices services, Debts debts, Ruleboo
             caseFile.EarlierOrders = caseFile.EarlierOrders.ConvertAll(WithServedDay);
             caseFile.Rectification = WithServedDay(caseFile.Rectification!);
             if (await work.Db.Set<Case>().AnyAsync(each => each.OriginalId == caseFile.Id, work.Cancellation))
-                correction.NoteUnlawful("按日连续处罚", "计罚日数是按原来的日期算的。还没有决定的，请在该案“重新计罚”；已经决定的，请“变更决定”或者“撤销决定”");
+                correction.NoteUnlawful("按日连续处罚", "计罚日数是按原日期计算的。如尚未决定，请在该案“重新计罚”；如已经决定，请“变更决定”或“撤销决定”");
         }
-        correction.NoteUnchanged("引用这个日期的其他文书", "不改写；已经发出的，请在案件里“补正文书”");
+        correction.NoteUnchanged("引用该日期的其他文书", "不改写；如已经发出，请在案件中“补正文书”");
         return await UpdateSubProcedure(correction, work, paper, was, clocks.FindAll(clock => clock.OwnerId == paper.OwnerId), redating);
 
         Rectification WithServedDay(Rectification order) => order.PaperId == paper.Id ? order with { ServedOn = now } : order;

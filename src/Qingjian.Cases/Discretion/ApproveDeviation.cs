@@ -21,7 +21,7 @@ internal sealed class ApproveDeviation(CaseServices services) : CaseAction<Reaso
 
     public static readonly Rule<CaseWork>[] AnswerRules =
     [
-        new("no-deviation", "有等待批准的偏离", "", it => it.Case.FindPendingDeviation() is null, "本案没有等待批准的偏离，请刷新后再看。") { Hides = true },
+        new("no-deviation", "有等待批准的偏离", "", it => it.Case.FindPendingDeviation() is null, "本案没有等待批准的偏离，请刷新后查看。") { Hides = true },
         CaseSeparation.BuildRule(CaseRoleKind.Decider, _ => CaseRoleKind.Decider),
     ];
 }

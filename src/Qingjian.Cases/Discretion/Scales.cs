@@ -64,7 +64,7 @@ internal sealed class Scales(MattersDb db, Rulebook book, CaseLaw law, GatherKno
         // An example table is not binding, so any example may be tried, but none may replace a binding table.
         return tables.All(table => table.ExampleOnly) && book.Discretion(id, db.Today) is { ExampleOnly: true } example
             ? FitToLaw(example, violation)
-            : Refusal.OfField("no-table", "tableId", "没有找到适用于本案的这张裁量表，请刷新后再选。");
+            : Refusal.OfField("no-table", "tableId", "未找到适用于本案的该裁量表，请刷新后重新选择。");
     }
 
     public Task<IReadOnlyList<Known>> ListKnownFacts(Case caseFile, Violation violation, bool fromAct, CancellationToken ct) =>

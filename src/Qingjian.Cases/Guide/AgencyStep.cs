@@ -35,7 +35,7 @@ internal sealed class AgencyStep(MattersDb db, IOfficers officers) : IOpeningSou
         }
         if (total == 0)
             lacks.Add(
-                new("还没有登记本机关", "人员要归属于机关，案件和文书要以它的名义办理", "登记机关", Path, Permission.ManagePeople)
+                new("尚未登记本机关", "人员须归属于机关，案件和文书须以机关名义办理", "登记机关", Path, Permission.ManagePeople)
                 {
                     Stops = TrialStage.Filing,
                     AlsoStops = [TrialStage.Notice, TrialStage.Decision],

@@ -3,7 +3,7 @@ namespace Qingjian.Cases.Guide;
 internal static class BeginRehearsal
 {
     /// <param name="Division">The division of the fictitious source. Everybody whose post covers that division gets an inbox entry.</param>
-    internal sealed record Request([FormField("案发的区县", Hint = "管得到这个区县的岗位都会轮到。")] string Division);
+    internal sealed record Request([FormField("案发的区县", Hint = "管辖该区县的各岗位均将参与。")] string Division);
 
     internal sealed record Begun(string Id);
 
@@ -20,13 +20,13 @@ internal static class BeginRehearsal
         if (divisions.Find(division) is null || !DivisionScope.Prefix(division).StartsWith(db.Caller.Division, StringComparison.Ordinal))
             return Refusal.OfField("rehearsal-division", "division", "请选择管辖范围内的一个区县。");
         if (await agencies.FindForDivision(division, ct) is null)
-            return Refusal.Of("no-agency", "这个区域还没有登记生态环境局。请先完成开通向导的“机关信息和文号”。") with { Path = "/opening/agency" };
+            return Refusal.Of("no-agency", "该区域尚未登记生态环境局。请先完成开通向导的“机关信息和文号”。") with { Path = "/opening/agency" };
         await db.ClaimUnique(["rehearsal", division], ct);
         if (
             await db.Set<Rehearsal>()
                 .AnyAsync(each => each.Division == division && each.State != RehearsalState.Finished && each.State != RehearsalState.Abandoned, ct)
         )
-            return Refusal.OfField("rehearsal-open", "division", "这个区域已有一次演练没有走完。请接着办理，或者先中止它。");
+            return Refusal.OfField("rehearsal-open", "division", "该区域已有一次演练尚未完成。请继续办理，或先中止它。");
         var rehearsal = new Rehearsal
         {
             Id = NewId.Make(),

@@ -10,7 +10,7 @@ internal static class GuideModule
         services
             .AddRows(model => model.Entity<Rehearsal>().Property(each => each.Roles).AsJson())
             .AddWorkflow<MattersDb, Rehearsal>(RehearsalStateMachine.Table)
-            .Corrects<Rehearsal>(it => it.NotCorrected("演练只是试走一遍，不留业务数据。").WithdrawnBy("abandon"))
+            .Corrects<Rehearsal>(it => it.NotCorrected("演练仅用于熟悉流程，不产生业务数据。").WithdrawnBy("abandon"))
             .AddSingleton<IHeadTitles>(all => all.GetRequiredService<Ordinary.Officers.Heads>())
             .AddScoped<OpeningParts>()
             .AddScoped<Platform.Documents.Papers.Templates.IPaperExamples, CaseExamples>()

@@ -13,7 +13,7 @@ internal sealed class PassRehearsalStage(CaseServices services, IOfficers office
         if (stage.Role is { } role && CaseSeparation.Check(entity.Roles, person, role) is { } roleConflict)
             return roleConflict;
         if (entity.State == RehearsalState.Investigation && entity.ListOfficerIds().Contains(person))
-            return Refusal.Of("two-officers", "调查须由两名执法人员进行（行政处罚法第四十二条）。您已做了现场检查这一步，这一步请另一名执法人员办理。");
+            return Refusal.Of("two-officers", "调查须由两名执法人员进行（行政处罚法第四十二条）。您已办理现场检查，本步骤请另一名执法人员办理。");
         if (entity.State == RehearsalState.Notice && !entity.ListOfficerIds().Contains(person))
             return Refusal.Of("not-handler", "告知书由本案的承办人制作，请前面两名执法人员中的一人办理。");
         if (stage.Role == CaseRoleKind.Investigator && await services.CheckCertificate(person, entity.Division, work.Cancellation) is { } uncertified)
@@ -24,10 +24,10 @@ internal sealed class PassRehearsalStage(CaseServices services, IOfficers office
         )
             return Refusal.Of(
                 "legal-unregistered",
-                "人员档案没有登记您具有法制审核资格（行政处罚法第五十八条第二款）。请安全管理员在人员档案中登记“法制审核资格”。"
+                "人员档案未登记您具有法制审核资格（行政处罚法第五十八条第二款）。请安全管理员在人员档案中登记“法制审核资格”。"
             );
         return (await opening.LoadAll(work.Cancellation)).SelectMany(part => part.Lacks).FirstOrDefault(lack => lack.Stops == stage.Stage) is { } blockingLack
-            ? Refusal.Of("opening-incomplete", $"真实的案件会停在这一步：{blockingLack.Title}。{blockingLack.Detail.TrimEnd('。')}。") with
+            ? Refusal.Of("opening-incomplete", $"实际案件将无法通过该步骤：{blockingLack.Title}。{blockingLack.Detail.TrimEnd('。')}。") with
             {
                 Path = blockingLack.Path,
             }

@@ -12,7 +12,7 @@ internal sealed class RehearsalStep(MattersDb db) : IOpeningSource
         );
         var summary = furthest switch
         {
-            null => "可以不做；从一张虚构的12345工单走到公开，不占文号，不进统计",
+            null => "可跳过；以一张虚构的12345工单演练至公开环节，不占用文号，不计入统计",
             { State: RehearsalState.Finished } => $"{BeijingTime.InChinese(BeijingTime.DayOf(furthest.ActedAt))}走完全部环节",
             _ => $"正在等“{furthest.State.InChinese()}”",
         };

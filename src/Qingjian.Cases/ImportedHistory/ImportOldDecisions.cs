@@ -34,28 +34,28 @@ internal sealed class ImportOldDecisions(
 
     public override Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
-            new(Number, "照原件填写，方括号、圆括号都能读。还没有执行完的案件请用“在办案件”导入。", Required: true, Example: "渝环罚〔2024〕10号", Width: 28)
+            new(Number, "按原件填写，方括号、圆括号均可识别。还没有执行完的案件请用“在办案件”导入。", Required: true, Example: "渝环罚〔2024〕10号", Width: 28)
             {
                 Also = ["文号", "行政处罚决定书文号", "处罚文号", "处罚决定文号", "处罚决定书文号", "决定文书号", "CF_WSH"],
             },
             PartyColumn,
             .. PastReader.PartyColumns,
-            CauseColumn("不填的按违法事实推定，请在预览中核对；推定不出的记为其他。"),
+            CauseColumn("不填时按违法事实推定，请在预览中核对；无法推定的记为其他。"),
             FactsColumn,
-            new(Found, "不填按立案日期或者决定日期。", Example: "2025-03-01", Width: 12) { Also = ["检查日期"] },
+            new(Found, "不填时按立案日期或决定日期。", Example: "2025-03-01", Width: 12) { Also = ["检查日期"] },
             new(Decided, "决定书上的日期。", Required: true, Example: "2025-05-20", Width: 12) { Also = ["处罚决定日期", "处罚日期", "作出日期", "CF_JDRQ"] },
-            .. FineColumns("没有罚款或者不详的留空。"),
-            new(Imposed, "照决定书填写；其中的罚款数额用来核对罚款金额。", Width: 24)
+            .. FineColumns("没有罚款或不详的留空。"),
+            new(Imposed, "按决定书填写；其中的罚款数额用来核对罚款金额。", Width: 24)
             {
                 Also = ["处罚结果", "行政处罚内容", "处罚决定内容", "处罚种类及金额", "CF_NR"],
             },
-            new(Basis, "决定书引用的法律和条款，照原件填写。", Width: 40) { Also = ["行政处罚依据", "法律依据", "处罚法律依据", "CF_YJ"] },
-            new(FilingNumber, "有的请填，今年的立案文号接着它编。", Width: 24) { Also = ["立案号"] },
-            new(Filed, "填了才计入立案数和办案时长。", Width: 12) { Also = ["立案时间"] },
+            new(Basis, "决定书引用的法律和条款，按原件填写。", Width: 40) { Also = ["行政处罚依据", "法律依据", "处罚法律依据", "CF_YJ"] },
+            new(FilingNumber, "如有请填写，今年的立案文号将接续编号。", Width: 24) { Also = ["立案号"] },
+            new(Filed, "填写后方可计入立案数和办案时长。", Width: 12) { Also = ["立案时间"] },
             new(Closed, "不详的留空。", Width: 12) { Also = ["结案时间"] },
             SourceColumn(required: false),
-            new(Officers, "姓名，用顿号隔开；填了才计入本人和所在机构的办案数。", Width: 18) { Also = ["办案人员", "执法人员", "调查人员"] },
-            PartyTypeColumn("不填为单位。"),
+            new(Officers, "姓名，用顿号隔开；填写后方可计入本人和所在机构的办案数。", Width: 18) { Also = ["办案人员", "执法人员", "调查人员"] },
+            PartyTypeColumn("不填默认为单位。"),
             .. UnitlessFineColumns,
         ]);
 
@@ -66,7 +66,7 @@ internal sealed class ImportOldDecisions(
         if (FinesInWords.Read(penaltyText) is { Any: true } words)
             return (stored is { } fine ? words.MatchesAmount(fine) : words.Fine is null) ? null : $"{Imposed}写的是{words.InFigures()}：{penaltyText}";
         return row.Cells.GetValueOrDefault(Yuan) is { } figure && LooksLikeTenThousands(figure) && stored?.Yuan > 0
-            ? $"表里写的是{figure}，可能以万元计。"
+            ? $"表中写的是{figure}，可能以万元计。"
             : null;
     }
 
@@ -86,7 +86,7 @@ internal sealed class ImportOldDecisions(
                     if (await Commit([id]) is { } fault && await Db.Set<OldDecision>().SingleOrDefaultAsync(each => each.Id == id, ct) is { } old)
                         await RecordFault(
                             old,
-                            await IsDuplicate(old, ct) ? "已经有同一文号的处罚决定，请核对是否重复。" : "保存时出错，原因已记入运行日志，请告诉系统管理员。",
+                            await IsDuplicate(old, ct) ? "已经有同一文号的处罚决定，请核对是否重复。" : "保存时出错，原因已记入运行日志，请联系系统管理员。",
                             fault,
                             ct
                         );
@@ -168,7 +168,7 @@ internal sealed class ImportOldDecisions(
             ReadCause(cells, facts, found, cells.Text(Basis))
         );
         if (cause is null)
-            cells.Note(Cause, "看不出是目录中的哪个案由，记为“其他”；照常计入违法次数，不参加类案比较。");
+            cells.Note(Cause, "无法匹配目录中的案由，记为“其他”；照常计入违法次数，不参加类案比较。");
         var noPenalty = number?.Kind == NumberedKind.NoPenalty;
         var kind = cells.Choice(PartyType, PartyKinds, null) ?? PartyKind.Organisation;
         var (fine, source) = (ReadFine(cells, noPenalty, Imposed), ReadSource(cells));
@@ -176,13 +176,13 @@ internal sealed class ImportOldDecisions(
         var needsWording =
             fine is null || PenaltyKinds.All.Append(PenaltyKinds.Warning).Any(other => cells.Text(Imposed).Contains(other, StringComparison.Ordinal));
         var imposed = needsWording && !noPenalty ? cells.ReadLine(Imposed, 2000, "处罚内容未记载") : null;
-        cells.ReportFilled(Imposed, imposed, "没有罚款，也没有填写处罚内容。");
+        cells.ReportFilled(Imposed, imposed, "没有罚款，也未填写处罚内容。");
         if (!noPenalty && PenaltyInWords.Read(cells.Text(Imposed), fine) is { Other.Count: > 0 } read)
             cells.Note(
                 Imposed,
-                $"统计年报把它计入“{HeaviestKind.Of(read).Name}”{(read.Confiscated is { } gains ? $"，没收{FinesInWords.InFigures(gains)}" : "")}。"
+                $"统计年报将其计入“{HeaviestKind.Of(read).Name}”{(read.Confiscated is { } gains ? $"，没收{FinesInWords.InFigures(gains)}" : "")}。"
             );
-        cells.ReportFilled(Found, found, "没有填写，取立案日期或者决定日期。");
+        cells.ReportFilled(Found, found, "未填写，取立案日期或决定日期。");
         if (cause is null)
             cells.ReportStored(Cause, "其他");
         cells.ReadLine(Basis, 2000);

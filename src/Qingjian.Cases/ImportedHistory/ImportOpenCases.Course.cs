@@ -65,7 +65,7 @@ internal sealed partial class ImportOpenCases
     }
 
     private static TemplateColumn StepColumn =>
-        new(Step, "告知书已制作、还没有送达的，填案件审查。已经举行听证的，请在原渠道作出决定后按“已作决定”导入。", Required: true, Width: 14)
+        new(Step, "告知书已制作、尚未送达的，填案件审查。如已经举行听证，请在原渠道作出决定后按“已作决定”导入。", Required: true, Width: 14)
         {
             Also = ["案件状态", "办理阶段", "阶段", "状态"],
             Offers = [.. OfferedStates.Select(each => each.InChinese())],
@@ -73,26 +73,26 @@ internal sealed partial class ImportOpenCases
 
     private static IEnumerable<TemplateColumn> ProgressColumns =>
         [
-            new(Extended, "延长过办案期限的才填。听证、鉴定等不计入的时间，导入后在案件页登记。", Width: 12),
-            new(ExtendedAgain, "经集体讨论再次延长的才填。", Width: 12),
-            new(Suspended, "环节是中止调查的必填。", Width: 12),
+            new(Extended, "延长过办案期限时填写。听证、鉴定等不计入的时间，导入后在案件页登记。", Width: 12),
+            new(ExtendedAgain, "经集体讨论再次延长时填写。", Width: 12),
+            new(Suspended, "环节是中止调查时必填。", Width: 12),
             new(Reported, "案件审查至集体讨论各环节必填。", Width: 12),
-            new(Complex, "是的，须经法制审核和集体讨论。", Choices: Cells.YesNo, Width: 10),
-            .. FineColumns("调查终结以后填写：没有决定的填拟罚或者告知的数额，已经决定的填决定的数额。"),
+            new(Complex, "填“是”的，须经法制审核和集体讨论。", Choices: Cells.YesNo, Width: 10),
+            .. FineColumns("调查终结以后填写：没有决定的填拟罚或告知的数额，已经决定的填决定的数额。"),
             new(Others, "罚款以外的处罚，用顿号隔开。", Width: 20) { Offers = PenaltyKinds.All },
-            new(Confiscated, "有的才填。", Width: 16),
-            new(NoticeNumber, "事先告知书已经送达的必填。", Width: 24),
+            new(Confiscated, "有时填写。", Width: 16),
+            new(NoticeNumber, "事先告知书已经送达时必填。", Width: 24),
             new(Notified, "陈述申辩和申请听证的期限从这天起算。", Width: 12),
-            new(HearingOffered, "告知书已经送达、还没有决定的必填。", Choices: Cells.YesNo, Width: 10),
+            new(HearingOffered, "告知书已经送达、尚未决定时必填。", Choices: Cells.YesNo, Width: 10),
             new(Statement, "告知以后各环节必填：写明当事人的意见，没有提出的填“无”。文书据此表述。", Width: 40),
-            new(Stated, "有陈述申辩的必填。", Width: 12),
-            new(HearingAsked, "申请了听证、还没有举行的才填。", Width: 12),
+            new(Stated, "有陈述申辩时必填。", Width: 12),
+            new(HearingAsked, "申请了听证、尚未举行时填写。", Width: 12),
             new(Number, "已作决定以后各环节必填。", Width: 24),
             new(Decided, "决定书上的日期。", Width: 12),
             new(Served, "缴款、复议和起诉的期限从这天起算。", Width: 12),
-            new(Paid, "分几次缴的只填第一次，其余导入后在案件页登记。", Width: 14),
-            new(PaidOn, "有已缴罚款的必填。", Width: 12),
-            new(Applied, "环节是申请强制执行的必填。", Width: 12),
+            new(Paid, "分多次缴纳的只填第一次，其余导入后在案件页登记。", Width: 14),
+            new(PaidOn, "有已缴罚款时必填。", Width: 12),
+            new(Applied, "环节是申请强制执行时必填。", Width: 12),
         ];
 
     private Course ReadProgress(Cells cells, DateOnly? filed)
@@ -130,7 +130,7 @@ internal sealed partial class ImportOpenCases
         if (state == CaseState.UnderReview)
             RejectLaterCells(cells, state.Value, Notified);
         else if (state != CaseState.Notified && cells.Optional(Notified) is null)
-            cells.AddFault(Notified, "请填写告知书送达日期；还没有告知的，当前环节请填案件审查。");
+            cells.AddFault(Notified, "请填写告知书送达日期；尚未告知的，当前环节请填写案件审查。");
         return state == CaseState.UnderReview ? progress with { Report = report } : ReadNotice(cells, progress with { Report = report }, reported);
     }
 
@@ -141,12 +141,12 @@ internal sealed partial class ImportOpenCases
             Reader.ReadDay(cells, Notified, cells.Text(Notified).Length == 0 && progress.State == CaseState.Notified, (Reported, reported))
         );
         if (number.Length == 0)
-            cells.AddFault(NoticeNumber, "请填写告知书文号，决定书要写明。");
+            cells.AddFault(NoticeNumber, "请填写告知书文号，用于制作决定书。");
         if (cells.AsTyped(HearingOffered).Length == 0)
-            cells.AddFault(HearingOffered, "请按告知书填写是或者否。");
+            cells.AddFault(HearingOffered, "请按告知书填写是或否。");
         var (offered, asked) = (cells.Flag(HearingOffered), Reader.ReadDay(cells, HearingAsked, after: (Notified, received)));
         if (asked is not null && !offered)
-            cells.AddFault(HearingAsked, "没有告知听证权，却有申请听证的日期，请核对。");
+            cells.AddFault(HearingAsked, "未告知听证权，但填有申请听证的日期，请核对。");
         var defence = ReadDefence(cells, (Notified, received));
         return progress with
         {
@@ -214,7 +214,7 @@ internal sealed partial class ImportOpenCases
         if (penalty.IsNone() != noPenalty)
             cells.AddFault(
                 Yuan,
-                noPenalty ? "不予处罚决定不应有处罚，请核对文号。" : "请填写罚款金额或者其他处罚。拟不予处罚的，当前环节请填调查取证，在本系统提交调查报告。"
+                noPenalty ? "不予处罚决定不应有处罚，请核对文号。" : "请填写罚款金额或其他处罚。拟不予处罚的，当前环节请填写调查取证，在本系统提交调查报告。"
             );
         return penalty;
     }
@@ -223,7 +223,7 @@ internal sealed partial class ImportOpenCases
     private Defence? ReadDefence(Cells cells, (string, DateOnly?) after)
     {
         if (cells.AsTyped(Statement).Length == 0)
-            cells.AddFault(Statement, "请写明当事人的陈述申辩；没有提出的填“无”。");
+            cells.AddFault(Statement, "请填写当事人的陈述申辩；没有提出的填“无”。");
         if (cells.ReadLines(Statement, 4000) is "" or "无" or "否" or "没有" or "未提出" or "放弃")
             return null;
         var day = Reader.ReadDay(cells, Stated, required: true, after);

@@ -44,7 +44,7 @@ internal sealed partial class ImportOpenCases(
 
     public override Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
-            new(FilingNumber, "照立案审批表填写。还没有立案的请登记为线索。", Required: true, Example: "渝环立〔2026〕31号", Width: 24)
+            new(FilingNumber, "按立案审批表填写。如尚未立案，请登记为线索。", Required: true, Example: "渝环立〔2026〕31号", Width: 24)
             {
                 Also = ["立案号", "案号"],
             },
@@ -54,18 +54,18 @@ internal sealed partial class ImportOpenCases(
             {
                 Also = ["办案人员", "执法人员", "调查人员"],
             },
-            CauseColumn("不填的按违法事实推定，请在预览中核对。"),
+            CauseColumn("不填时按违法事实推定，请在预览中核对。"),
             FactsColumn,
             SourceColumn(required: true),
-            new(Found, "发现违法行为的那一天。", Required: true, Example: "2026-10-12", Width: 12) { Also = ["检查日期"] },
+            new(Found, "发现违法行为的日期。", Required: true, Example: "2026-10-12", Width: 12) { Also = ["检查日期"] },
             new(Filed, "办案期限从这天起算。", Required: true, Example: "2026-10-20", Width: 12) { Also = ["立案时间"] },
             .. PastReader.PartyColumns,
-            PartyTypeColumn("当事人没有登记为污染源的必填。"),
-            new(Address, "不填取企业档案；没有登记为污染源的必填。", Width: 30) { Also = ["地址", "住址"] },
-            new(Representative, "不填取企业档案。", Width: 12) { Also = ["负责人", "法人代表"] },
-            new(Place, "文书要写明；不填取企业档案中的地址。", Width: 30) { Also = ["案发地点"] },
-            new(ActFrom, "不填与终了日期相同。", Width: 12),
-            new(ActTo, "据以选用新旧法；不填为发现日期。", Width: 12),
+            PartyTypeColumn("当事人没有登记为污染源时必填。"),
+            new(Address, "不填时取企业档案；没有登记为污染源时必填。", Width: 30) { Also = ["地址", "住址"] },
+            new(Representative, "不填时取企业档案。", Width: 12) { Also = ["负责人", "法人代表"] },
+            new(Place, "用于制作文书；不填时取企业档案中的地址。", Width: 30) { Also = ["案发地点"] },
+            new(ActFrom, "不填时与终了日期相同。", Width: 12),
+            new(ActTo, "据以选用新旧法；不填默认为发现日期。", Width: 12),
             .. ProgressColumns,
             .. UnitlessFineColumns,
         ]);
@@ -77,26 +77,26 @@ internal sealed partial class ImportOpenCases(
     {
         var (pastParty, facts, number) = (Reader.ReadParty(cells, Party), ReadFacts(cells), ReadPaperNumber(cells, FilingNumber));
         if (number.Length == 0)
-            cells.AddFault(FilingNumber, "请填写立案文号。还没有立案的请登记为线索。");
+            cells.AddFault(FilingNumber, "请填写立案文号。如尚未立案，请登记为线索。");
         var (party, source) = (ReadParty(cells, pastParty), ReadSource(cells));
         if (cells.Optional(Source) is null)
-            cells.AddFault(Source, "请填写案件来源，调查报告要写明。");
+            cells.AddFault(Source, "请填写案件来源，用于制作调查报告。");
         var place = cells.ReadLine(Place, otherwise: pastParty.Source?.Address);
         if (place.Length == 0)
-            cells.AddFault(Place, "请填写违法地点，文书要写明。");
+            cells.AddFault(Place, "请填写违法地点，用于制作文书。");
         var (found, actFrom) = (Reader.ReadDay(cells, Found, required: true), Reader.ReadDay(cells, ActFrom));
         var (filed, actTo) = (Reader.ReadDay(cells, Filed, required: true, (Found, found)), Reader.ReadDay(cells, ActTo, after: (ActFrom, actFrom)) ?? found);
         if (actFrom > actTo)
             cells.AddFault(ActTo, $"{ActFrom}晚于{Found}，请填写{ActTo}。");
-        cells.ReportFilled(Place, place, "没有填写，取企业地址。");
-        cells.ReportFilled(ActTo, actTo, "没有填写，取发现日期。");
-        cells.ReportFilled(ActFrom, actTo, "没有填写，按只有一天。");
+        cells.ReportFilled(Place, place, "未填写，取企业地址。");
+        cells.ReportFilled(ActTo, actTo, "未填写，取发现日期。");
+        cells.ReportFilled(ActFrom, actTo, "未填写，按一天计。");
         var cause = ReadCause(cells, facts, actTo ?? Db.Today) is { } listed ? law.FindCause(listed.Code, actTo ?? Db.Today) : null;
         if (cause is null)
-            cells.AddFault(Cause, "在办案件要按目录中的案由选定法律依据，请从下拉列表中选择。目录中没有的，请在原渠道办结后按“历史处罚决定”导入。");
+            cells.AddFault(Cause, "在办案件须按目录中的案由选定法律依据，请从下拉列表中选择。如目录中没有，请在原渠道办结后按“历史处罚决定”导入。");
         var agency = await FindAgency(pastParty.Division, ct);
         if (agency is null)
-            cells.AddFault(PastReader.Division, "没有找到本区域的执法机关，请先在“机构”中登记生态环境局。");
+            cells.AddFault(PastReader.Division, "未找到本区域的执法机关，请先在“机构”中登记生态环境局。");
         var (roles, progress) = (await ReadInvestigators(cells, pastParty.Division, filed, ct), ReadProgress(cells, filed));
         (string Title, string Number)[] papers =
         [
@@ -175,11 +175,11 @@ internal sealed partial class ImportOpenCases(
         if (pastParty is { Source: null, Name.Length: > 0 } && (kind is null || address.Length == 0))
             cells.AddFault(
                 Party,
-                $"“{pastParty.Name}”没有登记为污染源。是登记过的企业，请核对名称或者填写{PastReader.Code}；不是的，请填写{PartyType}、{Address}和{Place}。"
+                $"“{pastParty.Name}”未登记为污染源。是登记过的企业，请核对名称或填写{PastReader.Code}；否则请填写{PartyType}、{Address}和{Place}。"
             );
         var representative = cells.ReadLine(Representative, 50, source?.LegalRepresentative);
-        cells.ReportFilled(Address, address, "没有填写，取企业档案。");
-        cells.ReportFilled(Representative, representative, "没有填写，取企业档案。");
+        cells.ReportFilled(Address, address, "未填写，取企业档案。");
+        cells.ReportFilled(Representative, representative, "未填写，取企业档案。");
         var code = kind == PartyKind.Person ? null : source?.CreditCode ?? pastParty.Code;
         return new(kind ?? default, pastParty.Name, code, representative.Length > 0 ? representative : null, address, source?.ContactPhone)
         {
@@ -204,7 +204,7 @@ internal sealed partial class ImportOpenCases(
             if (one.Card is null)
                 cells.AddFault(
                     Officers,
-                    $"人员名录中没有在岗的“{one.Name}”，或者不止一位。请先登记人员；同名的写成“姓名（机构简称）”；已经调离的请改填接手的人。"
+                    $"人员名录中没有在岗的“{one.Name}”，或有多人同名。请先登记人员；同名的写成“姓名（机构简称）”；已经调离的请改填接手的人。"
                 );
             else if ((await people.MayEnforceAt(one.Id, Db.Now, division, ct)).Try(out var officer, out var why))
                 roles.Add(new(officer.PersonId, officer.Name, CaseRoleKind.Investigator, officer.CertificateNumber, officer.JobTitle, filed ?? Db.Today));

@@ -52,7 +52,7 @@ internal abstract partial class PastCases(PastImportServices office, Workflow<Ca
     protected Rulebook Book => book;
 
     protected static TemplateColumn PartyColumn =>
-        new(Party, "单位全称或者姓名。", Required: true, Width: 32)
+        new(Party, "单位全称或姓名。", Required: true, Width: 32)
         {
             Also = ["行政相对人名称", "企业名称", "单位名称", "被处罚单位", "被处罚当事人", "处罚对象", "CF_XDR_MC"],
         };
@@ -63,7 +63,7 @@ internal abstract partial class PastCases(PastImportServices office, Workflow<Ca
         new(PartyType, hint, Width: 10) { Also = ["行政相对人类别", "CF_XDR_LB"], Offers = ["单位", "个人"] };
 
     protected static TemplateColumn FactsColumn =>
-        new(Facts, "有超标倍数的请写明，如“超标0.8倍”。", Required: true, Width: 50) { Also = ["主要违法事实", "违法行为", "处罚事由", "CF_SY"] };
+        new(Facts, "有超标倍数的请填写，如“超标0.8倍”。", Required: true, Width: 50) { Also = ["主要违法事实", "违法行为", "处罚事由", "CF_SY"] };
 
     protected static IEnumerable<TemplateColumn> FineColumns(string hint) =>
         [
@@ -74,8 +74,8 @@ internal abstract partial class PastCases(PastImportServices office, Workflow<Ca
     /// <summary>Columns for a register whose heading names no unit. They come last, because pending lists identify their cells by position.</summary>
     protected static IEnumerable<TemplateColumn> UnitlessFineColumns =>
         [
-            new(Unitless, "原来的表没有写明是元还是万元的才用这一列。", Width: 14) { Also = ["罚款", "处罚金额", "罚款数额", "罚金", "金额"], Measured = true },
-            new(FineUnit, "上一列的单位；不填的，导入时选定一次。", Width: 10) { Also = ["罚款单位", "罚款金额单位"] },
+            new(Unitless, "仅在原表未注明单位（元或万元）时使用该列。", Width: 14) { Also = ["罚款", "处罚金额", "罚款数额", "罚金", "金额"], Measured = true },
+            new(FineUnit, "上一列的单位；不填时，导入时选定一次。", Width: 10) { Also = ["罚款单位", "罚款金额单位"] },
         ];
 
     protected TemplateColumn CauseColumn(string hint) =>
@@ -86,7 +86,7 @@ internal abstract partial class PastCases(PastImportServices office, Workflow<Ca
         };
 
     protected TemplateColumn SourceColumn(bool required) =>
-        new(Source, "线索从哪里来。", required, Width: 14) { Also = ["线索来源"], Offers = [.. origins.Sources(Db.Today).Sources.Select(each => each.Name)] };
+        new(Source, "线索来源。", required, Width: 14) { Also = ["线索来源"], Offers = [.. origins.Sources(Db.Today).Sources.Select(each => each.Name)] };
 
     /// <summary>The code of the origin; empty where the row does not say.</summary>
     protected string ReadSource(Cells cells) =>
@@ -174,11 +174,11 @@ internal abstract partial class PastCases(PastImportServices office, Workflow<Ca
         var namesFine = new[] { Yuan, TenThousands, Unitless }.Any(title => cells.Optional(title) is not null);
         var isUnmarkedPenalty = number?.Kind == NumberedKind.Other && (namesFine || PenaltyWords().IsMatch(imposed));
         if (isUnmarkedPenalty)
-            cells.Note(Number, "文号里没有“罚”字；这一行写有处罚，按处罚决定导入，请核对。");
+            cells.Note(Number, "文号中没有“罚”字；该行写有处罚，按处罚决定导入，请核对。");
         if (number is null)
             cells.AddFault(Number, $"“{cells.Text(Number)}”不是文号，应如“渝环罚〔2024〕10号”。");
         else if (!isUnmarkedPenalty && number.Kind is not (NumberedKind.Penalty or NumberedKind.NoPenalty))
-            cells.AddFault(Number, $"从文号看这是{number.Kind.InChinese()}，这里只导入处罚决定和不予处罚决定。");
+            cells.AddFault(Number, $"从文号看这是{number.Kind.InChinese()}，此处只导入处罚决定和不予处罚决定。");
         else if (decided is { } day && Math.Abs(day.Year - number.Year) > 1)
             cells.AddFault(Decided, $"决定日期与文号的年份{number.Year}不符，请核对。");
         else
@@ -204,7 +204,7 @@ internal abstract partial class PastCases(PastImportServices office, Workflow<Ca
     {
         cells.ReportStored(title, number.Written);
         if (!cells.Text(title).Contains('号', StringComparison.Ordinal))
-            cells.Note(title, $"文号末尾没有“号”字，可能被截断了。将记为“{number.Written}”，请对照原件核对序号。");
+            cells.Note(title, $"文号末尾没有“号”字，可能已被截断。将记为“{number.Written}”，请对照原件核对序号。");
     }
 
     /// <summary>Reads the fine. Returns null if there is no fine, or after reporting a fault on its cell.</summary>
@@ -229,11 +229,11 @@ internal abstract partial class PastCases(PastImportServices office, Workflow<Ca
             else if (noPenalty)
                 cells.AddFault(title, "不予处罚决定不应有罚款，请核对文号和金额。");
             else if (words.Any && !words.MatchesAmount(fine))
-                cells.AddFault(title, $"这里是{FinesInWords.InFigures(fine)}，{wordsTitle}写的却是{words.InFigures()}，请对照决定书改正其中一处。");
+                cells.AddFault(title, $"此处为{FinesInWords.InFigures(fine)}，但{wordsTitle}中为{words.InFigures()}，请对照决定书改正其中一处。");
             else if (yuan < 50 && !words.MatchesAmount(fine))
                 cells.AddFault(title, "罚款不到50元，可能是万元，请核对后填在正确的一列。");
             else if (unsupported && LooksLikeTenThousands(cells.Text(Yuan)))
-                cells.AddFault(title, "这样带多位小数的数额通常以万元计，请核对后填在正确的一列；确是元的，请在数字后面写上“元”。");
+                cells.AddFault(title, "带多位小数的数额通常以万元计，请核对后填在正确的一列；如单位确为元，请在数字后注明“元”。");
             else
             {
                 // Such fines exist, but far more often somebody has typed yuan into this column.
@@ -244,7 +244,7 @@ internal abstract partial class PastCases(PastImportServices office, Workflow<Ca
                     && UserInput.ReadNumber(cells.Text(title)).Try(out var rawNumber, out _)
                     && rawNumber != yuan
                 )
-                    cells.Note(title, $"这一列的单位是万元，将记为{UserInput.TrimZeros(rawNumber)}万元。原件是元的，请在数字后面写上“元”再导入。");
+                    cells.Note(title, $"该列的单位是万元，将记为{UserInput.TrimZeros(rawNumber)}万元。如原件单位为元，请在数字后注明“元”再导入。");
                 else if (yuan >= 20_000_000 && !words.MatchesAmount(fine))
                     cells.Note(title, $"将记为{UserInput.TrimZeros(yuan / 10_000)}万元，数额很大，请核对单位。");
                 return fine;
@@ -252,11 +252,11 @@ internal abstract partial class PastCases(PastImportServices office, Workflow<Ca
         }
         else if (words.Fine is { Yuan: <= MaxYuan } fineInWords)
         {
-            cells.ReportStored(Yuan, FinesInWords.InFigures(fineInWords), $"没有填写，按{wordsTitle}。");
+            cells.ReportStored(Yuan, FinesInWords.InFigures(fineInWords), $"未填写，按{wordsTitle}。");
             return fineInWords;
         }
         else if (words.Any)
-            cells.Note(Yuan, $"{wordsTitle}里有几笔罚款（{words.InFigures()}），没有合计，不计入罚款金额；要计入的请填写这一列。");
+            cells.Note(Yuan, $"{wordsTitle}中有几笔罚款（{words.InFigures()}），没有合计，不计入罚款金额；如需计入，请填写该列。");
         return null;
     }
 
@@ -282,13 +282,13 @@ internal abstract partial class PastCases(PastImportServices office, Workflow<Ca
                 cells.ReportStored(
                     title,
                     FinesInWords.InFigures(new(yuanByWords)),
-                    $"按决定的文字，这个数的单位是{(yuanByWords == rawNumber ? "元" : "万元")}。"
+                    $"按决定的文字，该数的单位是{(yuanByWords == rawNumber ? "元" : "万元")}。"
                 );
                 return yuanByWords;
             }
             if (title == Unitless && rawNumber > 0)
             {
-                var unit = cells.Optional(FineUnit) ?? cells.AskMeaning(FineUnit, "", ["元", "万元"], "表里没有写明罚款金额的单位。");
+                var unit = cells.Optional(FineUnit) ?? cells.AskMeaning(FineUnit, "", ["元", "万元"], "表中未写明罚款金额的单位。");
                 if (unit is null)
                     return null;
                 text += unit;

@@ -9,7 +9,7 @@ internal enum Complexity
     [Label("须等待监测、鉴定、评估或者其他机关的结论")]
     AwaitsFindings,
 
-    [Label("涉及的人员、财物或者区域较多，仍须调查取证")]
+    [Label("涉及的人员、财物或区域较多，仍须调查取证")]
     WideInquiry,
 
     [Label("当事人不配合调查或者整改")]

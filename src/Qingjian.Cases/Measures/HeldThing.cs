@@ -23,12 +23,12 @@ internal sealed partial record HeldThing(string Name, string Quantity, string Mo
     public static Outcome<List<HeldThing>> ValidateList(IReadOnlyList<HeldThing?> things, string article)
     {
         if (things.Count > MaxLines)
-            return Refusal.OfField("list-long", "things", $"一份清单不超过{MaxLines}项，请合并同类物品或者分开办理。");
+            return Refusal.OfField("list-long", "things", $"一份清单不超过{MaxLines}项，请合并同类物品或分开办理。");
         if (things.Count == 0 || things.Any(thing => thing is null || new[] { thing.Name, thing.Quantity, thing.Place }.Any(string.IsNullOrWhiteSpace)))
             return Refusal.OfField("list-missing", "things", $"须当场清点、开具清单（{article}），请逐项写明名称、数量和存放地点。");
         var listed = things.Select(one => new HeldThing(one!.Name.Trim(), one.Quantity.Trim(), one.Model.Trim(), one.Place.Trim(), one.Sort)).ToList();
         if (listed.Exists(thing => new[] { thing.Name, thing.Quantity, thing.Model, thing.Place }.Any(cell => cell.Length > MaxCellLength)))
-            return Refusal.OfField("list-long", "things", $"清单的每一格不超过{MaxCellLength}个字，请写得简短些。");
+            return Refusal.OfField("list-long", "things", $"清单的每栏不超过{MaxCellLength}个字，请精简。");
         return listed;
     }
 

@@ -22,7 +22,7 @@ internal sealed record MeasureApproval(
         [
             new("approval-late", "紧急情况下当场实施的，在二十四小时内补办批准手续", article, async it =>
                 await FindDueTime(it.Procedure, it.Work, key) is { } due && (it.Request.SignedAt ?? it.Work.Now) > due
-                    ? $"补办批准手续的期限已于{PaperWords.Of(due)}届满，不能再批准。期限内已经书面批准的，请填写批准时间并上传审批表；否则请不予批准并解除，仍有必要的另行提请。"
+                    ? $"补办批准手续的期限已于{PaperWords.Of(due)}届满，不能再批准。如期限内已经书面批准，请填写批准时间并上传审批表；否则请不予批准并解除，仍有必要的另行提请。"
                     : null
             )
             {
@@ -30,10 +30,10 @@ internal sealed record MeasureApproval(
             },
             new(
                 "measure-time",
-                "书面批准的时间在当场实施之后，不晚于现在",
+                "书面批准的时间在当场实施之后，不晚于当前时间",
                 "",
                 it => it.Request.SignedAt is { } at && !(at >= it.Procedure.InEffectAt && at <= it.Work.Now),
-                "纸质审批表的批准时间只用于补办审批，不得早于实施时间，不得晚于现在。请核对。"
+                "纸质审批表的批准时间只用于补办审批，不得早于实施时间，不得晚于当前时间。请核对。"
             )
             {
                 Field = "signedAt",

@@ -40,7 +40,7 @@ internal static class MeasuresModule
                     .NotFor(SubProcedureRegistration.IsNotHandler, SubProcedureRegistration.HandlersOnlyMessage)
                     .Field(x => x.Reason)
                     .OnlyWhile(x => x.State == PreservationState.Proposed)
-                    .NotCorrected("批准以后以文书为准。文字有误的，请在案件里补正文书。")
+                    .NotCorrected("批准以后以文书为准。如文字有误，请在案件中补正文书。")
                     .WithdrawnBy("refuse", "withdraw")
             );
         services
@@ -52,12 +52,12 @@ internal static class MeasuresModule
                     .OnlyWhile(x => x.State == SeizureState.Proposed)
                     .Parts<CorrectSeizure>((finder, x, ct) => finder.ListParts(x, ct))
                     .AfterChange(correction => correction.Get<CorrectSeizure>().Correct(correction))
-                    .NotCorrected("文书的送达日期在案件里更正。文书的文字有误的，请在案件里补正文书。")
+                    .NotCorrected("文书的送达日期在案件中更正。如文书文字有误，请在案件中补正文书。")
                     .WithdrawnBy("refuse", "release")
             );
         services
             .AddTrack<Curb, CurbServed>(CurbStateMachine.Table)
-            .Corrects<Curb>(it => it.NotCorrected("限产停产以决定书为准。文字有误的，请在案件里补正文书。").WithdrawnBy("end"));
+            .Corrects<Curb>(it => it.NotCorrected("限产停产以决定书为准。如文字有误，请在案件中补正文书。").WithdrawnBy("end"));
         services.AddSingleton(CountedKind.DailyFines);
         services.AddSingleton(CountedKind.Of<Seizure>("seizure", "查封扣押", "已实施的查封、扣押，按实施日期", nameof(Measure.InEffectAt)));
         services.AddSingleton(CountedKind.Of<Curb>("curb", "限产停产", "已送达的责令限制生产、停产整治，按送达日期", nameof(Measure.InEffectAt)));

@@ -36,12 +36,12 @@ internal sealed record OnSite(PartyPresence Presence, string? Attendee, string? 
                 "当事人到场的，写明到场人",
                 article,
                 it => it.Site.Presence != PartyPresence.Absent && string.IsNullOrWhiteSpace(it.Site.Attendee),
-                "清单须由当事人签名或者盖章。请填写到场的当事人或者其受委托人。"
+                "清单须由当事人签名或盖章。请填写到场的当事人或其受委托人。"
             )
             {
                 Field = "attendee",
             },
-            new("receiver-unlawful", "到场人是当事人，或者依法可以代表当事人的人", article, async it =>
+            new("receiver-unlawful", "到场人是当事人，或依法可以代表当事人的人", article, async it =>
                 it.Site.Presence == PartyPresence.Absent
                     ? null
                     : await Receivers.CheckStandIn(it.Work, new(it.Site.Attendee, it.Site.AttendeeRelation, it.Work.Today))
@@ -51,17 +51,17 @@ internal sealed record OnSite(PartyPresence Presence, string? Attendee, string? 
             },
             new(
                 "no-witness",
-                "当事人不到场或者拒绝签名的，有见证人",
+                "当事人不到场或拒绝签名的，有见证人",
                 article,
                 it => it.Site.Presence != PartyPresence.Signed && string.IsNullOrWhiteSpace(it.Site.Witness),
-                "当事人不到场或者拒绝签名的，须注明并邀请见证人签名。请填写见证人。"
+                "当事人不到场或拒绝签名的，须注明并邀请见证人签名。请填写见证人。"
             )
             {
                 Field = "witness",
             },
             new("witness-involved", "见证人不是本案的办案人员，也不是到场的当事人", article, it =>
                 it.Work.Case.Roles.Select(role => role.Name).Append(it.Site.Attendee?.Trim() ?? "").FirstOrDefault(it.Site.IsWitness) is { } name
-                    ? $"{name}是本案的办案人员或者当事人一方，不能作为见证人。请邀请基层组织的代表等与本案无关的人员见证。"
+                    ? $"{name}是本案的办案人员或当事人一方，不能作为见证人。请邀请基层组织的代表等与本案无关的人员见证。"
                     : null
             )
             {
@@ -69,7 +69,7 @@ internal sealed record OnSite(PartyPresence Presence, string? Attendee, string? 
             },
             new("witness-involved", "见证人不是本机关的执法人员", article, async it =>
                 await it.Site.FindOfficerAsWitness(it.Work) is { } name
-                    ? $"{name}是执法人员，不能作为见证人。请邀请与本案无关的人员见证；只是同名的，请在姓名前写明其单位或者身份。"
+                    ? $"{name}是执法人员，不能作为见证人。请邀请与本案无关的人员见证；如仅为同名，请在姓名前注明其单位或身份。"
                     : null
             )
             {
@@ -92,10 +92,10 @@ internal sealed record OnSite(PartyPresence Presence, string? Attendee, string? 
 
     public static readonly Rule<(DateTimeOffset At, CaseWork Work)> TimeIsPossible = new(
         "measure-time",
-        "实施时间在发现违法行为之后，不晚于现在",
+        "实施时间在发现违法行为之后，不晚于当前时间",
         "",
         it => it.At > it.Work.Now || it.At < BeijingTime.StartOf(it.Work.Case.FoundOn),
-        "实施时间应在发现违法行为之后、现在之前，请核对。"
+        "实施时间不得早于发现违法行为的时间，不得晚于当前时间，请核对。"
     )
     {
         Field = "at",
@@ -108,7 +108,7 @@ internal sealed record OnSite(PartyPresence Presence, string? Attendee, string? 
             "先实施、后批准的，批准在实施后二十四小时以内",
             article,
             it => it.ApprovedAt > it.At.AddHours(it.Work.Limits[key].Limit),
-            "所填的实施时间早于负责人批准二十四小时以上，批准手续没有按期补办。请核对时间；确属逾期的，应当解除后按现有的批准重新实施。"
+            "所填的实施时间早于负责人批准二十四小时以上，批准手续未按期补办。请核对时间；确属逾期的，应当解除后按现有的批准重新实施。"
         )
         {
             Field = "at",

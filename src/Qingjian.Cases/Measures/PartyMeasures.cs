@@ -79,7 +79,7 @@ internal static class PartyMeasures
     {
         var on = work.Caller.EnterpriseId is null ? given ?? work.Today : work.Today;
         if (on > work.Today || on < BeijingTime.DayOf(measure.InEffectAt!.Value))
-            return Refusal.OfField("received-day", "receivedOn", "收到日期应在措施生效之后、今天之前，请核对。");
+            return Refusal.OfField("received-day", "receivedOn", "收到日期不得早于措施生效之日，不得晚于今天，请核对。");
         return on;
     }
 }

@@ -14,11 +14,8 @@ internal sealed record ReleaseCall(string Why, ReleaseGround Ground, bool Bindin
     public bool Answered { get; init; }
 
     /// <summary>No measure begins or goes on in a case that has ended without a penalty.</summary>
-    public static readonly Rule<CaseWork> CaseStands = new(
-        "case-fallen",
-        "案件没有因不予立案、撤销、终止、移送或者不予处罚而结束",
-        "行政强制法第二十八条",
-        it => FindBinding(it.Case, it.Case.State) is { } call ? $"{call.Why}，不能再采取或者维持该措施。已经实施的，请立即解除。" : null
+    public static readonly Rule<CaseWork> CaseStands = new("case-fallen", "案件没有因不予立案、撤销、终止、移送或不予处罚而结束", "行政强制法第二十八条", it =>
+        FindBinding(it.Case, it.Case.State) is { } call ? $"{call.Why}，不能再采取或维持该措施。如已经实施，请立即解除。" : null
     );
 
     /// <summary>Finds the event that ends every measure of a case in the given state; null while the case stands.</summary>

@@ -12,7 +12,7 @@ internal static class Uploads
         var requestedIds = (ids ?? []).Distinct().ToList();
         var found = (await files.Find(requestedIds, work.Cancellation)).Where(file => !work.Caller.IsOutside || work.Caller.Is(file.By)).ToList();
         if (found.Count < requestedIds.Count)
-            return Refusal.OfField("no-file", "fileIds", "有附件没有找到，请重新上传。");
+            return Refusal.OfField("no-file", "fileIds", "部分附件未找到，请重新上传。");
         foreach (var file in found)
             work.Audit.AttachFile(file.Id, file.Sha256, file.Size);
         return found;

@@ -14,7 +14,7 @@ internal sealed class CorrectByReceipt(MattersDb db)
 
     public static IEnumerable<CorrectedPart> ListParts(PhoneService service) =>
         service.Differs
-            ? [new(PrevailingKey, "两次登记不一致", "以哪一次为准", Office) { Choices = [new(Office, "已登记的送达"), new(Phone, "这份手机回证")] }]
+            ? [new(PrevailingKey, "两次登记不一致", "采信的送达记录", Office) { Choices = [new(Office, "已登记的送达"), new(Phone, "该手机回证")] }]
             : [];
 
     public async Task<Refusal?> Correct(CorrectionContext<PhoneService> correction)
@@ -37,7 +37,7 @@ internal sealed class CorrectByReceipt(MattersDb db)
         if (await db.Set<Case>().FindAsync([entity.OwnerId], ct) is not { } caseFile)
             return await correction.Get<CorrectCase>().Correct(EnterService(await db.Set<SpotPenalty>().SingleAsync(each => each.Id == entity.OwnerId, ct)));
         return caseFile.Closing?.Archived is not null
-            ? Refusal.Of("case-archived", "案卷已经归档，不得修改（生态环境行政处罚办法第八十条）。请写出说明，交档案人员记入备考表。")
+            ? Refusal.Of("case-archived", "案卷已经归档，不得修改（生态环境行政处罚办法第八十条）。请作出书面说明，交档案人员记入备考表。")
             : await correction.Get<CorrectCase>().Correct(EnterService(caseFile));
 
         CorrectionContext<T> EnterService<T>(T owner)

@@ -16,11 +16,11 @@ internal sealed class FileReceipt(MattersDb db, FileStore files) : EntityAction<
     public override async Task<Refusal?> Execute(PhoneService entity, EmptyRequest input, UnitOfWork work)
     {
         if (await db.Set<Paper>().FindAsync([entity.PaperId], work.Cancellation) is not { } paper)
-            return Refusal.Of("no-paper", "您现在看不到这份文书，请交给承办人处理。");
+            return Refusal.Of("no-paper", "您当前无权查看该文书，请交给承办人处理。");
         var signed = entity.ToService();
         (entity.Obstacle, entity.Differs) = (null, false);
         if (paper.CancelledReason is { } reason)
-            return Refusal.Of("paper-cancelled", $"这份文书已经作废（{reason}），当事人却已收到。请书面告知当事人，并送达新的文书。");
+            return Refusal.Of("paper-cancelled", $"该文书已经作废（{reason}），但当事人已收到。请书面告知当事人，并送达新的文书。");
         // The receipt for an inspection notice is more detailed than the sentence in the inspection record, so it replaces that entry.
         if (paper is { Code: PaperCode.VisitNotice, Service.ProofFileId: null })
             return RegisterWithoutClocks(entity, paper, work.Today);
@@ -29,7 +29,7 @@ internal sealed class FileReceipt(MattersDb db, FileStore files) : EntityAction<
                 != (signed.ReceivedOn, signed.Method, UserInput.NameKey(signed.Receiver))
                     ? Refusal.Of(
                         DiffersCode,
-                        $"{registered.RecordedByName}已经登记为{DescribeService(registered)}，手机回证是{DescribeService(signed)}。期限现在按已登记的计算。"
+                        $"{registered.RecordedByName}已经登记为{DescribeService(registered)}，手机回证是{DescribeService(signed)}。期限目前按已登记的日期计算。"
                     )
                 : registered.ProofFileId is null
                     ? await RunOnOwner<ProveService, ProveSpotService, ProveService.Request>(entity, paper, new(0, entity.ReceiptId), work)

@@ -30,7 +30,7 @@ internal sealed class OfferSourceFile(
     /// <param name="KnownId">The existing file to join; null creates a new file.</param>
     internal sealed record Request(
         [FormField("种类")] FoundKind Kind,
-        [FormField("名称", MaxLength = 100, Hint = "没有字号的，写明谁的什么场所")] string Name,
+        [FormField("名称", MaxLength = 100, Hint = "如无字号，请填写经营者和场所名称")] string Name,
         [FormField("地址")] string Address,
         string? KnownId = null
     );
@@ -71,9 +71,9 @@ internal sealed class OfferSourceFile(
         if (!isVisible)
             return Refusal.NotFound;
         if (it is null)
-            return Refusal.Of("source-filed", "当事人已经有档案，或者这一件不能建档。请刷新页面。");
+            return Refusal.Of("source-filed", "当事人已经有档案，或本案不能建档。请刷新页面。");
         if (!CanOpenFile(it))
-            return Refusal.OfCaller("source-register", "档案由承办人、负责人或者管理污染源档案的人员建立。");
+            return Refusal.OfCaller("source-register", "档案由承办人、负责人或管理污染源档案的人员建立。");
         if (FormFields.Validate(request) is { } fault)
             return fault;
         var sourceId = request.KnownId ?? NewId.Make();
@@ -89,11 +89,11 @@ internal sealed class OfferSourceFile(
         if (request.KnownId is not null)
         {
             if ((await ListKnownSources(party, work.Cancellation)).Find(each => each.Id == sourceId) is not { } known)
-                return Refusal.Of("source-other", "这份档案的信用代码或者名称与当事人不同，不能归入。");
+                return Refusal.Of("source-other", "该档案的信用代码或名称与当事人不同，不能归入。");
             work.AddHistory($"归入{name = known.Name}的档案");
         }
         else if ((await sources.AllEnterprises(work.Cancellation)).Any(each => UserInput.NameKey(each.Name) == UserInput.NameKey(name)))
-            return Refusal.OfField("source-known", "name", $"“{name}”已经有档案；确是另一处的，请在名称里写明位置。");
+            return Refusal.OfField("source-known", "name", $"“{name}”已经有档案；如确为另一处，请在名称中写明位置。");
         else
             work.AddHistory($"建立{name}的档案").Publish(await BuildSourceFound(it, sourceId, name, request, work.Cancellation));
 

@@ -53,7 +53,7 @@ internal static class PhoneServicesModule
             .AddWorkflow<MattersDb, PhoneService>(Table)
             .Corrects<PhoneService>(it =>
                 it.RequiresAny(Permission.ServeDocuments)
-                    .NotWhen(x => x.State == PhoneServiceState.Filed && x.IsOfCase(), "已经入卷，送达的记录请在案件里更正。")
+                    .NotWhen(x => x.State == PhoneServiceState.Filed && x.IsOfCase(), "已经入卷，送达的记录请在案件中更正。")
                     .Field(x => x.ReceivedOn)
                     .Field(x => x.Receiver)
                     .Field(x => x.Relation)

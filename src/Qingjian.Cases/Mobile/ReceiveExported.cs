@@ -31,18 +31,16 @@ internal sealed class ReceiveExported(
             await db.Set<Phone>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == request.PhoneId, ct) is not { } phone
             || !Intake.MayCarry(db.Caller, phone.PersonId)
         )
-            return Refusal
-                .Of("phone-unknown", "这份回证不是在您的手机上签的。请交给送达人所在单位的执法负责人收入。")
-                .WithStatus(StatusCodes.Status404NotFound);
+            return Refusal.Of("phone-unknown", "该回证并非在您的手机上签署。请交给送达人所在单位的执法负责人接收。").WithStatus(StatusCodes.Status404NotFound);
         if (phone.State == PhoneState.Lost)
-            return Refusal.Of("phone-lost", "这部手机已经报失。请核实并登记找回，再收入它的回证。");
+            return Refusal.Of("phone-lost", "该手机已经报失。请核实并登记找回，再接收其中的回证。");
         var (owner, name) = await phone.FindOwner(holders, ct);
         var officer = new OriginalActor(owner, name, "执法人员");
         return DecryptContent(request, phone, await keys.Get(ct)) switch
         {
             { Order: { } order } => await db.RunAsDoneBy(officer, () => orders.Handle(order, officer.PersonId, ct)),
             { Service: { } service } => (await db.RunAsDoneBy(officer, () => receipts.Handle(service, officer.PersonId, ct))).Fault(),
-            _ => Refusal.Of("notebook-unfit", "这份回证的签名或者密钥与本系统对不上，没有收下。请在手机上重新导出。"),
+            _ => Refusal.Of("notebook-unfit", "该回证的签名或密钥与本系统不一致，未予接收。请在手机上重新导出。"),
         };
     }
 

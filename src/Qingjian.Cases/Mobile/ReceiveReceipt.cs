@@ -20,7 +20,7 @@ internal sealed class ReceiveReceipt(MattersDb db, Workflow<PhoneService> workfl
         if (await db.Set<PhoneService>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is { } existing)
             return new Taken(id, existing.Obstacle);
         if (await db.Set<Paper>().FindAsync([request.PaperId], ct) is not { } paper || await papers.FindOwner(paper, ct) is not { } owner)
-            return Refusal.Of("paper-unknown", "您现在看不到这份文书。请打印回证，交给承办人登记。").WithStatus(StatusCodes.Status404NotFound);
+            return Refusal.Of("paper-unknown", "您当前无权查看该文书。请打印回证，交给承办人登记。").WithStatus(StatusCodes.Status404NotFound);
         if (!(await signed.Store(files, paper.Number, paper.Division, ct)).Try(out var sheet, out var refusal))
             return refusal;
 

@@ -6,10 +6,10 @@ internal static partial class Authorities
     /// <summary>The rule for the recipient of a transfer or report that only the police may receive.</summary>
     public static readonly Rule<string> ToPolice = new(
         "wrong-recipient",
-        "送交的是公安机关或者海警机构",
+        "送交的是公安机关或海警机构",
         "生态环境行政处罚办法第十七条",
         name => !PolicePattern.IsMatch(name),
-        "须送交公安机关或者海警机构。请填写其全称。"
+        "须送交公安机关或海警机构。请填写其全称。"
     )
     {
         Field = "police",

@@ -160,7 +160,7 @@ internal enum EvidenceKind
 /// <summary>What the file of a penalty case must prove.</summary>
 internal enum ProofPoint
 {
-    [Label("当事人是谁")]
+    [Label("当事人身份")]
     Party,
 
     [Label("违法行为")]

@@ -13,7 +13,7 @@ internal static class CaseRules
         "不是历史导入的已办结案件",
         "",
         it => it.Case.ClosedElsewhere(),
-        "历史导入的已办结案件只能更正或者撤回。还要在本系统办理的，请撤回后按“在办案件”导入。"
+        "历史导入的已办结案件只能更正或撤回。如仍需在本系统办理，请撤回后按“在办案件”导入。"
     )
     {
         Hides = true,
@@ -76,7 +76,7 @@ internal static class CaseRules
         "没有等待审批的更正当事人申请",
         "",
         it => it.Case.PartyChange is not null,
-        "更正当事人的申请还没有审批。请局领导先“批准更正当事人”或者“不同意更正”。"
+        "更正当事人的申请尚未审批。请局领导先“批准更正当事人”或“不同意更正”。"
     );
 
     /// <summary>For the steps that would have to be repeated if the legal basis changed.</summary>
@@ -101,7 +101,7 @@ internal static class CaseRules
         "调查报告建议了处罚",
         "行政处罚法第四十四条、第五十九条",
         it => (it.Case.Notice?.Penalty ?? it.Case.Report?.Proposed)?.IsNone() == true,
-        "调查报告没有建议任何处罚，不能制作处罚的告知书或者决定书。请“作出不予处罚决定”；应当处罚的，请退回调查或者移送有权机关。"
+        "调查报告没有建议任何处罚，不能制作处罚的告知书或决定书。请“作出不予处罚决定”；如应当处罚，请退回调查或移送有权机关。"
     )
     {
         MustKeepHolding = true,
@@ -132,7 +132,7 @@ internal static class CaseRules
                 && (each.ResultToldOn is null || each.ResultToldOn > it.Case.Decision?.On)
             )
                 is { } untold
-                ? $"没有把{(untold.MonitoringReport ? "监测报告" : "鉴定意见")}“{untold.Name}”的结果告知当事人。未告知属于案卷重大缺陷，请先告知并登记告知日期。"
+                ? $"未将{(untold.MonitoringReport ? "监测报告" : "鉴定意见")}“{untold.Name}”的结果告知当事人。未告知属于案卷重大缺陷，请先告知并登记告知日期。"
                 : null
     )
     {
@@ -172,12 +172,12 @@ internal static class CaseRules
     public static readonly Rule<CaseWork> PaperFileEntered = new Rule<CaseWork>("past-file", "历史导入的案件已经登记原案卷的证据、依据和裁量", "", async it =>
         (
             await it.Check(Investigated)
-            ?? (it.Case is { Report.Proposed.Fine: not null, Assessment: null } ? Refusal.Of("past-file", "还没有登记裁量的理由，请承办人“裁量”。") : null)
+            ?? (it.Case is { Report.Proposed.Fine: not null, Assessment: null } ? Refusal.Of("past-file", "尚未登记裁量的理由，请承办人“裁量”。") : null)
         )
             is { } why
             ? why with
             {
-                Message = $"本案是历史导入的，文书要用到原案卷的证据、依据和裁量。{why.Message}",
+                Message = $"本案是历史导入的，制作文书需使用原案卷的证据、依据和裁量。{why.Message}",
             }
             : null
     ).When(it => it.Case.TakesPaperFile());
@@ -187,7 +187,7 @@ internal static class CaseRules
         "历史导入的决定已经登记法律依据",
         "",
         it => it.Case.DecidedElsewhere() && it.Case.Law is null,
-        "文书要写明处罚依据，请先按原决定书“选定法律依据”。"
+        "文书须载明处罚依据，请先按原决定书“选定法律依据”。"
     );
 
     /// <summary>An order to limit or stop production enforces the decision, so it must not be received on an earlier Beijing day than the decision.</summary>
@@ -203,7 +203,7 @@ internal static class CaseRules
 
     /// <summary>An administrative penalty must not replace a criminal one, and a case cannot end while a hint of a crime is open.</summary>
     public static Rule<CaseWork> RequireNoOpenHint(ICrimeHints hints) =>
-        new("crime-hint-open", "有涉嫌犯罪提示的，已经提请移送，或者不移送的理由已经负责人批准", "行政处罚法第二十七条", async it =>
+        new("crime-hint-open", "有涉嫌犯罪提示的，已经提请移送，或不移送的理由已经负责人批准", "行政处罚法第二十七条", async it =>
             (await hints.FindOpenHint(it.Case, it.Cancellation))?.Why
         );
 
@@ -214,7 +214,7 @@ internal static class CaseRules
             "当事人的每条意见都写明采纳与否的理由",
             "生态环境行政处罚办法第四十五条",
             all => all.Any(each => string.IsNullOrWhiteSpace(each?.Argument) || string.IsNullOrWhiteSpace(each.Reason)),
-            "每条意见都要写明内容和采纳与否的理由。"
+            "每条意见均须写明内容和采纳与否的理由。"
         )
         {
             Field = field,

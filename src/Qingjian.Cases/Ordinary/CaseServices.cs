@@ -82,7 +82,7 @@ internal sealed class CaseServices(
 
     private static Refusal? CheckPartyForm(Case caseFile) =>
         caseFile is { Decision: null, Daily: null } && caseFile.Party.MayBeCitizen()
-            ? Refusal.Of("party-incomplete", $"当事人的类别还没有确认。是个体工商户或者自然人的，听证门槛和文书写法都不同。{CorrectPartyAdvice}") with
+            ? Refusal.Of("party-incomplete", $"当事人的类别尚未确认。是个体工商户或自然人的，听证门槛和文书写法均不同。{CorrectPartyAdvice}") with
             {
                 Path = $"/cases/{caseFile.Id}#correct-party",
             }
@@ -95,7 +95,7 @@ internal sealed class CaseServices(
         enterpriseId is not null && (await sources.FindEnterprise(enterpriseId, ct))?.Name == party.Name && await sources.HasPlantName(enterpriseId, ct)
             ? Refusal.Of(
                 "party-incomplete",
-                $"“{party.Name}”可能是厂区的名称，文书须写营业执照上的名称（行政处罚法第五十九条）。{remedy}与营业执照相同的，请监控中心在企业档案中填写“营业执照名称”。"
+                $"“{party.Name}”可能是厂区的名称，文书须载明营业执照上的名称（行政处罚法第五十九条）。如{remedy}与营业执照相同，请监控中心在企业档案中填写“营业执照名称”。"
             ) with
             {
                 Path = path,

@@ -10,7 +10,7 @@ internal class CorrectPaper(CaseServices services) : PaperAction<CorrectPaper.Re
     /// <param name="Wrong">原文: the words as they stand in the paper.</param>
     /// <param name="Reason">Why.</param>
     internal sealed record Request(
-        [FormField("有误的原文", MaxLength = FormFieldAttribute.Paragraphs, Hint = "照文书原文填写；系统会核对文书中确有这段文字。")] string Wrong,
+        [FormField("有误的原文", MaxLength = FormFieldAttribute.Paragraphs, Hint = "按文书原文填写；系统会核对文书中确有该段文字。")] string Wrong,
         [FormField("补正为", MaxLength = FormFieldAttribute.Paragraphs)] string Right,
         [FormField("补正的理由", MaxLength = FormFieldAttribute.Paragraphs)] string Reason,
         long Version

@@ -77,7 +77,7 @@ internal static partial class DecisiveWords
         if (changedPart is not null)
             return changedPart;
         if (passage.Before == Normalise(PaperWords.Of(paper.PrintedOn)) || Replaces(passage, caseFile.Agency.Name, allowedSlip: 0))
-            return "作出的机关或者日期";
+            return "作出的机关或日期";
         // Two other characters already name a sister firm, unless they have only changed places.
         var slipInParty = caseFile.Party.Kind != PartyKind.Person && passage.Before.Order().SequenceEqual(passage.After.Order()) ? SlipInName : 1;
         if (Replaces(passage, caseFile.Party.Name, slipInParty) || Replaces(passage, caseFile.Party.CreditCode, SlipInName))

@@ -17,7 +17,7 @@ internal static class EnteredFiles
     public static async Task<Refusal?> EnterVoucher(this FileStore files, string id, string field, AuditRecord audit, CancellationToken ct)
     {
         if (await files.Find([id], ct) is not [var voucher])
-            return Refusal.OfField("no-file", field, "没有找到上传的缴款凭证，请重新上传。");
+            return Refusal.OfField("no-file", field, "未找到上传的缴款凭证，请重新上传。");
         audit.AttachFile(voucher.Id, voucher.Sha256, voucher.Size);
         return null;
     }

@@ -3,7 +3,7 @@ namespace Qingjian.Cases.Ordinary;
 /// <summary>The day of something that happened outside the program and is entered later. Terms count from it, and not from the day of typing.</summary>
 internal static class EventDay
 {
-    public const string Hint = "按实际日期填写，期限据此计算；不填为今天";
+    public const string Hint = "按实际日期填写，期限据此计算；不填默认为今天";
 
     /// <summary>Refuses a day earlier than the first on which the event could have happened. The request's field <c>on</c> is marked as a past date.</summary>
     public static Refusal? CheckNotBefore(DateOnly on, DateOnly? first, string since) =>

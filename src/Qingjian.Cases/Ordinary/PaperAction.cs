@@ -15,7 +15,7 @@ internal abstract class PaperAction<TRequest>(CaseServices services) : CaseActio
     protected sealed override async Task<bool> IsOffered(CaseWork work) => work.Part is Paper paper && AppliesTo(paper) && await PassesRules(work);
 
     protected sealed override Rule<CaseWork>[] Rules =>
-        [new("no-paper", "文书属于本案", "", it => it.Part is not Paper, "没有找到这份文书，请刷新后再试。"), .. PaperRules];
+        [new("no-paper", "文书属于本案", "", it => it.Part is not Paper, "未找到该文书，请刷新后再试。"), .. PaperRules];
 
     protected sealed override Task<Refusal?> Execute(CaseWork work, TRequest request) => Execute(work, (Paper)work.Part!, request);
 }

@@ -64,7 +64,7 @@ internal static class PaperHeading
     /// <param name="path">Console address of the form in which it is done.</param>
     public static Refusal? CheckParty(Party party, string remedy, string? path) =>
         party.ListMissingFields() is [_, ..] lacks
-            ? Refusal.Of("party-incomplete", $"当事人的{string.Join('、', lacks)}还没有填写，文书须载明（行政处罚法第五十九条）。{remedy}") with
+            ? Refusal.Of("party-incomplete", $"当事人的{string.Join('、', lacks)}尚未填写，文书须载明（行政处罚法第五十九条）。{remedy}") with
             {
                 Path = path,
             }
@@ -75,7 +75,7 @@ internal static class PaperHeading
         ListMissingFields(agency, numbersChecked) is [var first, ..] lacks
             ? Refusal.Of(
                 "agency-incomplete",
-                $"{agency.Name}的{string.Join('、', lacks.Select(each => each.Word))}还没有登记，文书会有空缺或者重号（行政处罚法第五十九条）。请安全管理员在“机关信息和文号”中补全。"
+                $"{agency.Name}的{string.Join('、', lacks.Select(each => each.Word))}尚未登记，文书将出现空缺或重号（行政处罚法第五十九条）。请安全管理员在“机关信息和文号”中补全。"
             ) with
             {
                 Path = PathOf(agency, first.Field),

@@ -14,11 +14,11 @@ internal sealed class PaperTrust(Rulebook book, CaseLaw law, IRuleConfirmations 
                 "违反的条款已经写明",
                 "行政处罚法第五十九条",
                 it => it.Violations().Any(one => law.RefreshBasis(one) is { Chosen.ViolatedLaw.Length: 0 }),
-                "所选依据没有写明违反的条款，不能制作文书。请退回调查，重新选定法律依据并填写违反的条款。"
+                "所选依据未写明违反的条款，不能制作文书。请退回调查，重新选定法律依据并填写违反的条款。"
             ),
-            new("rule-unconfirmed", "待核对原文或者默认设定的规则已经法制人员确认", "", async it =>
+            new("rule-unconfirmed", "待核对原文或默认设定的规则已经法制人员确认", "", async it =>
                 await ListUnconfirmed(it, ct) is [_, ..] missing
-                    ? $"本文书依据的规则{string.Join("、", missing.Select(rule => $"“{rule.Title}”（{rule.Document}）"))}待核对原文或者属于默认设定，尚未经法制人员确认，不能制作文书。请法制审核人员在“法规和规则”中确认。"
+                    ? $"本文书依据的规则{string.Join("、", missing.Select(rule => $"“{rule.Title}”（{rule.Document}）"))}待核对原文或属于默认设定，尚未经法制人员确认，不能制作文书。请法制审核人员在“法规和规则”中确认。"
                     : null
             ),
         ];

@@ -25,16 +25,16 @@ internal class ServePaper(CaseServices services, Rulebook book, FileStore files)
         [FormField("与当事人的关系", Optional = true, From = PartyFact.ReceiverRelation)] string? ReceiverRelation,
         [FormField("送达地点", From = PartyFact.ServicePlace)] string Place,
         [FormField("收到日期", Hint = "陈述申辩、缴款、复议、诉讼等期限自该日的次日起算。", From = PartyFact.ServiceDay)] DateOnly ReceivedOn,
-        [FormField("见证人", Optional = true, Hint = "留置送达须有见证人，或者上传照片、录像。")] string? Witness,
+        [FormField("见证人", Optional = true, Hint = "留置送达须有见证人，或上传照片、录像。")] string? Witness,
         [FormField("拒收理由", Optional = true, Hint = "留置送达时填写。催告书未能直接送达的，填写原因。")] string? RefusalReason,
         [FormField(
             "送达凭证",
             Optional = true,
-            Hint = "签名的回证、留置的影像、邮寄回执、电子送达的截屏或者刊登的公告。空白回证在文书旁下载。直接送达的可以事后上传，上传以前显示为“缺送达凭证”。"
+            Hint = "签名的回证、留置的影像、邮寄回执、电子送达的截屏或刊登的公告。空白回证在文书旁下载。直接送达的可以事后上传，上传以前显示为“缺送达凭证”。"
         )]
             string? ProofFileId,
         long Version,
-        [FormField("邮件号码、受委托机关或者转交单位", MaxLength = 100, Optional = true, Hint = "邮寄、委托、转交送达时填写。")] string? Through = null
+        [FormField("邮件号码、受委托机关或转交单位", MaxLength = 100, Optional = true, Hint = "邮寄、委托、转交送达时填写。")] string? Through = null
     ) : IRequest
     {
         /// <summary>Whether the copy of a decision that the party got bears the agency's seal.</summary>
@@ -146,7 +146,7 @@ internal class ServePaper(CaseServices services, Rulebook book, FileStore files)
         if (request.ProofFileId is { } proof)
         {
             if (await files.Find([proof], work.Cancellation) is not [var stored])
-                return Refusal.OfField("no-file", "proofFileId", "没有找到上传的送达凭证，请重新上传。");
+                return Refusal.OfField("no-file", "proofFileId", "未找到上传的送达凭证，请重新上传。");
             work.Audit.AttachFile(stored.Id, stored.Sha256, stored.Size);
         }
         var received = ReceiptDay(request);

@@ -90,7 +90,7 @@ internal static class CaseViolations
     public static Outcome<Violation> FindViolation(this Case caseFile, int? number) =>
         caseFile.Violations().FirstOrDefault(each => each.Number == (number ?? 1)) is { } found
             ? found
-            : Refusal.OfField("no-violation", "violation", "本案没有这一项违法行为，请刷新后再选。");
+            : Refusal.OfField("no-violation", "violation", "本案没有该项违法行为，请刷新后重新选择。");
 
     /// <summary>Stores the violation at the position given by its number.</summary>
     public static void SetViolation(this Case caseFile, Violation one)

@@ -18,7 +18,7 @@ internal sealed class AssignFinding(IPersonnel personnel) : EntityAction<Oversig
             return Refusal.OfField("oversight-owner", "ownerId", "责任人须是本单位的在岗人员，请重新选择。");
         var deadline = entity.MendBy!.Value;
         if (deadline >= work.Today && (request.DueOn < work.Today || request.DueOn > deadline))
-            return Refusal.OfField("oversight-due", "dueOn", $"请选今天到整改期限{BeijingTime.InChinese(deadline)}之间的一天。");
+            return Refusal.OfField("oversight-due", "dueOn", $"请选择今天至整改期限{BeijingTime.InChinese(deadline)}之间的日期。");
         if (deadline >= work.Today)
             entity.SetDueDay(request.DueOn);
         (entity.OwnerId, entity.OwnerName, entity.Measures, entity.ActedAt) = (owner.Id, owner.Name, UserInput.Text(request.Measures), work.Now);

@@ -14,7 +14,7 @@ internal sealed class ConcludeOversight(MattersDb db) : InspectorAction<Conclude
         if (await base.Guard(entity, work) is { } refused)
             return refused;
         var unexaminedCount = await db.Set<OversightSample>().CountAsync(each => each.RoundId == entity.Id && each.ExaminedBy == null, work.Cancellation);
-        return unexaminedCount > 0 ? Refusal.Of("oversight-unexamined", $"还有{unexaminedCount}件没有查毕。组内的人都参与过办理的，请增加成员。") : null;
+        return unexaminedCount > 0 ? Refusal.Of("oversight-unexamined", $"还有{unexaminedCount}件未查毕。如组内成员均参与过办理，请增加成员。") : null;
     }
 
     protected override Task<Refusal?> Change(OversightRound round, Request request, UnitOfWork work)

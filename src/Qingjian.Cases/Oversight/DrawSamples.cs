@@ -7,13 +7,13 @@ namespace Qingjian.Cases.Oversight;
 /// <summary>抽取: draws the samples by the same method as the files of 案卷评查.</summary>
 internal sealed class DrawSamples(MattersDb db, AgencyWork agencyWork, SecretBox secrets) : InspectorAction<DrawSamples.Request>
 {
-    internal sealed record Request(long Version, [FormField("公开随机数", Hint = "照公告录入，各数之间空一格；抽取后不能更改")] string Value) : IRequest;
+    internal sealed record Request(long Version, [FormField("公开随机数", Hint = "按公告录入，各数之间空一格；抽取后不能更改")] string Value) : IRequest;
 
     public override async Task<Refusal?> Guard(OversightRound entity, UnitOfWork work) =>
         await base.Guard(entity, work)
         ?? (
             entity.Draw is { } draw && work.Today < draw.ValueOn
-                ? Refusal.Of("round-value-unknown", $"{draw.ValueName}在{BeijingTime.InChinese(draw.ValueOn)}公布，到时再抽取。")
+                ? Refusal.Of("round-value-unknown", $"{draw.ValueName}在{BeijingTime.InChinese(draw.ValueOn)}公布，请届时抽取。")
                 : null
         );
 

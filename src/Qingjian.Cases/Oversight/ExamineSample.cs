@@ -9,7 +9,7 @@ internal sealed class ExamineSample(MattersDb db) : InspectorAction<ExamineSampl
     public static async Task<Outcome<OversightSample>> LoadSample(MattersDb db, OversightRound round, string id, UnitOfWork work)
     {
         if (await db.Set<OversightSample>().SingleOrDefaultAsync(each => each.Id == id && each.RoundId == round.Id, work.Cancellation) is not { } sample)
-            return Refusal.Of("oversight-sample-unknown", "这次稽查没有这一件，请刷新页面。");
+            return Refusal.Of("oversight-sample-unknown", "本次稽查中没有该案卷，请刷新页面。");
         return work.Caller.IsAmong(sample.Involved) ? OversightSides.OwnWorkRefusal : sample;
     }
 

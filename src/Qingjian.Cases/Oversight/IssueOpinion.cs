@@ -15,7 +15,7 @@ internal sealed class IssueOpinion(MattersDb db, IAgencies agencies, IOfficers o
     protected override async Task<Refusal?> Change(OversightRound round, EmptyRequest request, UnitOfWork work)
     {
         if (await db.NotedFindings(round).AnyAsync(finding => db.Set<CaseSeal>().Any(seal => seal.ObjectId == finding.ObjectId), work.Cancellation))
-            return Refusal.Of("oversight-sealed", "有问题涉及已设为保密的案件，不能写入意见书。请在解除保密后签发，或者退回稽查组作废这次稽查。");
+            return Refusal.Of("oversight-sealed", "有问题涉及已设为保密的案件，不能写入意见书。请在解除保密后签发，或退回稽查组作废本次稽查。");
         var findings = await db.NotedFindings(round).ToListAsync(work.Cancellation);
         if (findings.Count > 0 && await PlanOversight.CheckHasHead(holders, round.Units, round.OrganisationName, work.Cancellation) is { } noHeadRefusal)
             return noHeadRefusal;

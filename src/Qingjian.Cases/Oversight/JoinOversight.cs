@@ -8,13 +8,13 @@ internal sealed class JoinOversight(IPersonnel personnel) : InspectorAction<Join
     public async Task<Refusal?> Add(OversightRound round, string personId, CancellationToken ct)
     {
         if (await personnel.Find(personId, ct) is not { Left: false } person)
-            return Refusal.OfField("oversight-member-unknown", "memberId", "没有这名在岗人员，请重新选择。");
+            return Refusal.OfField("oversight-member-unknown", "memberId", "未找到该在岗人员，请重新选择。");
         if (round.Units.Contains(person.OrganisationId))
             return Refusal.OfField("oversight-own-agency", "memberId", $"{person.Name}是被稽查单位的人员，不能参加稽查，请另选一人。");
         if (!round.Division.StartsWith(DivisionScope.Prefix(person.Division), StringComparison.Ordinal))
-            return Refusal.OfField("oversight-member-elsewhere", "memberId", $"{person.Name}看不到被稽查单位的案卷，请选上级机关的人员。");
+            return Refusal.OfField("oversight-member-elsewhere", "memberId", $"{person.Name}无权查看被稽查单位的案卷，请选择上级机关的人员。");
         if (round.TeamIds().Contains(person.Id))
-            return Refusal.OfField("oversight-member-twice", "memberId", $"{person.Name}已经在稽查组里，请另选一人。");
+            return Refusal.OfField("oversight-member-twice", "memberId", $"{person.Name}已经在稽查组中，请另选一人。");
         round.Team = [.. round.Team, new(person.Id, person.Name)];
         return null;
     }

@@ -140,9 +140,9 @@ internal static class ListFindings
                 orderby sameGroup.Count() descending, sameGroup.Key
                 select new Share(
                     name(sameGroup.First()),
-                    new("已认定", sameGroup.Count(), "个", "列入稽查意见书、没有被撤销的问题。", path + "upheld"),
+                    new("已认定", sameGroup.Count(), "个", "列入稽查意见书、未被撤销的问题。", path + "upheld"),
                     new("已销号", sameGroup.Count(f => f.State == OversightFindingState.Accepted), "个", "整改通过验收的问题。", path + "accepted"),
-                    new("逾期", sameGroup.Count(isLate), "个", "过了应完成的日期还没有报告整改的问题。", path + "late")
+                    new("逾期", sameGroup.Count(isLate), "个", "超过应完成日期仍未报告整改的问题。", path + "late")
                 ),
             ];
     }

@@ -6,7 +6,7 @@ internal sealed class NoteFinding(MattersDb db) : InspectorAction<NoteFinding.Re
     internal sealed record Request(
         long Version,
         [FormField("问题类别")] OversightFault Sort,
-        [FormField("问题", MaxLength = 1000, Hint = "写事实，将印在稽查意见书上")] string Facts,
+        [FormField("问题", MaxLength = 1000, Hint = "请填写事实，该内容将载入稽查意见书")] string Facts,
         [FormField("违反的规定", Example = "例如：《中华人民共和国行政处罚法》第四十二条")] string Basis,
         [FormField("整改要求", MaxLength = 500)] string Demand,
         string? SampleId = null

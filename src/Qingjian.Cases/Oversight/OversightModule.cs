@@ -12,8 +12,8 @@ internal static class OversightModule
             .AddWorkflow<MattersDb, OversightRound>(OversightStateMachines.OfRound)
             .Corrects<OversightRound>(it =>
                 it.RequiresAny(Permission.ScoreFiles)
-                    .NotFor((x, caller) => !x.ByDivision.StartsWith(caller.Division, StringComparison.Ordinal), "稽查由组织它的机关更正。")
-                    .NotWhen(x => x.State != OversightState.Planned, "已经抽取案卷，稽查的范围不再改。")
+                    .NotFor((x, caller) => !x.ByDivision.StartsWith(caller.Division, StringComparison.Ordinal), "稽查由组织机关更正。")
+                    .NotWhen(x => x.State != OversightState.Planned, "已经抽取案卷，稽查的范围不能再修改。")
                     .Field(x => x.Subject)
                     .Field(x => x.FinishBy)
                     .CorrectedBy("send-back")
@@ -21,7 +21,9 @@ internal static class OversightModule
             )
             .AddWorkflow<MattersDb, OversightFinding>(OversightStateMachines.OfFinding)
             .Corrects<OversightFinding>(it =>
-                it.NotCorrected("问题写在稽查意见书里，被稽查单位据此整改。记错的请撤销后重新记录。").CorrectedBy("assign", "send-back").WithdrawnBy("drop")
+                it.NotCorrected("问题写在稽查意见书中，被稽查单位据此整改。如记录有误，请撤销后重新记录。")
+                    .CorrectedBy("assign", "send-back")
+                    .WithdrawnBy("drop")
             )
             .AddAttachments<MattersDb, OversightFinding>(nameof(OversightFinding.Files), Permission.ReadCases);
         services.AddMessageKind(IssueOpinion.Notice, "稽查意见书下达", "稽查意见书").AddMessageKind(RemindOfFinding.Notice, "稽查整改逾期");

@@ -52,13 +52,13 @@ internal static class OversightSides
     public static Refusal? CheckIsInspector(this IOverseen entity, Caller caller) =>
         !entity.IsOfAgency(caller) && entity.ByDivision.StartsWith(caller.Division, StringComparison.Ordinal)
             ? null
-            : Refusal.OfCaller("oversight-own-agency", "这一步由组织稽查的机关办理，被稽查单位的人员不能办理。");
+            : Refusal.OfCaller("oversight-own-agency", "该步骤由组织稽查的机关办理，被稽查单位的人员不能办理。");
 
     /// <summary>Why the caller may not act for the agency, or null.</summary>
     public static Refusal? CheckIsInspected(this IOverseen entity, Caller caller) =>
-        entity.IsOfAgency(caller) ? null : Refusal.OfCaller("oversight-other-agency", "这一步由被稽查单位办理。");
+        entity.IsOfAgency(caller) ? null : Refusal.OfCaller("oversight-other-agency", "该步骤由被稽查单位办理。");
 
-    public static Refusal OwnWorkRefusal => Refusal.OfCaller("oversight-own-work", "您参与过这件的办理，请由稽查组的其他人员办理。");
+    public static Refusal OwnWorkRefusal => Refusal.OfCaller("oversight-own-work", "您参与过该事项的办理，请由稽查组的其他人员办理。");
 }
 
 /// <summary>执法稽查 of one agency, stored in that agency's area. It runs from the plan until the last finding is rectified.</summary>
@@ -106,7 +106,7 @@ internal sealed class OversightRound : IStateful<OversightState>, IOverseen
 
     /// <summary>Why the caller may not examine for it, or null.</summary>
     public Refusal? CheckIsMember(Caller caller) =>
-        caller.IsAmong(TeamIds()) ? this.CheckIsInspector(caller) : Refusal.OfCaller("oversight-not-member", "您不是这个稽查组的成员，请组长把您加入。");
+        caller.IsAmong(TeamIds()) ? this.CheckIsInspector(caller) : Refusal.OfCaller("oversight-not-member", "您不是该稽查组的成员，请联系组长添加。");
 
     public InboxSummary DescribeForInbox() =>
         new("oversight", "执法稽查", $"{Number} {OrganisationName}", Kind.InChinese(), State.InChinese(), $"/oversights/{Id}", InboxEntries());

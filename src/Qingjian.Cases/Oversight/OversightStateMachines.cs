@@ -38,5 +38,5 @@ internal static class OversightStateMachines
         .UserAction<EndFinding, ReasonRequest>("drop", "撤销", Permission.ScoreFiles, From(Finding.Noted, Finding.Open, Finding.Mending).To(Finding.Dropped))
         .SystemAction<HandOverFinding, DateOnly>("hand-over", "列入稽查意见书，交办整改", From(Finding.Noted).To(Finding.Open))
         .SystemAction<StateChange<OversightFinding, EmptyRequest>, EmptyRequest>("void", "随稽查撤销", From(Finding.Noted).To(Finding.Dropped))
-        .SystemAction<RemindOfFinding, EmptyRequest>("remind", "逾期没有完成整改，已催办", From(Finding.Open, Finding.Mending));
+        .SystemAction<RemindOfFinding, EmptyRequest>("remind", "逾期未完成整改，已催办", From(Finding.Open, Finding.Mending));
 }

@@ -15,12 +15,12 @@ internal static class PlanOversight
         [FormField<OversightRound>(Example = "例如：现场检查和行政处罚是否规范")] string Subject,
         [FormField("稽查时段自")] DateOnly PeriodFrom,
         [FormField("稽查时段至")] DateOnly PeriodTo,
-        [FormField("另一名稽查人员", Hint = "您任组长；其他成员可以以后增加")] string MemberId,
+        [FormField("另一名稽查人员", Hint = "您任组长；其他成员可稍后添加")] string MemberId,
         [FormField<OversightRound>] DateOnly FinishBy,
-        [FormField("案由或者检查事项含有", Optional = true, MaxLength = 20, Example = "例如：排污许可")] string? Keyword = null,
+        [FormField("案由或检查事项含有", Optional = true, MaxLength = 20, Example = "例如：排污许可")] string? Keyword = null,
         [FormField("抽取案件数", Optional = true, Hint = "从时段内作出决定的案件中抽取，不足的全部抽取")] int? Cases = null,
         [FormField("抽取现场检查数", Optional = true)] int? Inspections = null,
-        [FormField("公开随机数", Optional = true, MaxLength = 100, Hint = "现在谁都不知道、到时人人查得到的数", Example = "例如：第2026150期双色球开奖号码")]
+        [FormField("公开随机数", Optional = true, MaxLength = 100, Hint = "事先无人知晓、公布后均可查询的数", Example = "例如：第2026150期双色球开奖号码")]
             string? ValueName = null,
         [FormField("公开随机数的公布日期", Optional = true)] DateOnly? ValueOn = null
     );
@@ -44,7 +44,7 @@ internal static class PlanOversight
             return fault;
         var organisations = (await personnel.ListEmployers(ct)).Select(each => each.Card).ToList();
         if (organisations.Find(card => card.Id == request.OrganisationId) is not { } agency)
-            return Refusal.OfField("oversight-agency-unknown", "organisationId", "辖区内没有这个单位，请重新选择。");
+            return Refusal.OfField("oversight-agency-unknown", "organisationId", "辖区内没有该单位，请重新选择。");
         var units = UnitsOf(agency, organisations);
         if (units.Contains(caller.OrganisationId!) || units.Contains((await personnel.Find(caller.PersonId, ct))?.OrganisationId!))
             return Refusal.OfField("oversight-own-agency", "organisationId", "不能稽查自己所在的单位，请由上级机关组织。");
@@ -92,10 +92,7 @@ internal static class PlanOversight
     public static async Task<Refusal?> CheckHasHead(IPostHolders holders, IEnumerable<string> units, string name, CancellationToken ct) =>
         (await holders.ListStaffedUnits(Permission.DispatchTasks, ct)).Overlaps(units)
             ? null
-            : Refusal.Of(
-                "oversight-no-head",
-                $"{name}没有能登录的执法负责人，稽查问题无人接收。请安全管理员先为该单位设置负责人岗位，或者改为稽查它的上级单位。"
-            );
+            : Refusal.Of("oversight-no-head", $"{name}没有能登录的执法负责人，稽查问题无人接收。请安全管理员先为该单位设置负责人岗位，或改为稽查其上级单位。");
 
     private static async Task<Refusal?> SealDrawList(
         OversightRound round,
@@ -115,11 +112,7 @@ internal static class PlanOversight
         );
         var picked = cases.Drawn.Count + inspections.Drawn.Count;
         if (picked == 0)
-            return Refusal.OfField(
-                "oversight-empty",
-                "periodFrom",
-                $"{round.OrganisationName}这段时间没有可以抽取的案件和检查。请换一个时段，或者改做定向稽查。"
-            );
+            return Refusal.OfField("oversight-empty", "periodFrom", $"{round.OrganisationName}该时段没有可抽取的案件和检查。请更换时段，或改为定向稽查。");
         var secret = RandomNumberGenerator.GetBytes(Drawing.SecretBytes);
         var pool = new DrawPool(round.Id, Team: 0, MostVisits: 0, [cases.Drawn, inspections.Drawn], objects, [], []).Write();
         db.Add(ReviewPool.Of(round.Id, pool, secret, secrets));
@@ -146,19 +139,19 @@ internal static class PlanOversight
     private static Refusal? ValidatePlan(Request request, DateOnly today) =>
         request.PeriodTo < request.PeriodFrom || request.PeriodTo > today
             ? Refusal.OfField("oversight-period", "periodTo", "时段的截止日期须在开始日期和今天之间。")
-        : request.PeriodFrom.Year < 2000 ? Refusal.OfField("oversight-period", "periodFrom", "开始日期的年份不对，请改正。")
+        : request.PeriodFrom.Year < 2000 ? Refusal.OfField("oversight-period", "periodFrom", "开始日期的年份不正确，请改正。")
         : request.FinishBy < today || request.FinishBy > today.AddYears(1)
             ? Refusal.OfField("oversight-finish", "finishBy", "计划完成日期须在今天以后一年之内。")
         : request.Kind == OversightKind.Special && UserInput.Line(request.Keyword).Length == 0
-            ? Refusal.OfField("oversight-keyword", "keyword", "专项稽查只抽取与专项有关的案件和检查，请填写它们含有的词。")
+            ? Refusal.OfField("oversight-keyword", "keyword", "专项稽查只抽取与专项有关的案件和检查，请填写关键词。")
         : null;
 
     private static Refusal? ValidateDraw(Request request, DateOnly today) =>
         request.Kind == OversightKind.Directed ? null
         : request.Cases is < 0 or > MaxPicked || request.Inspections is < 0 or > MaxPicked || (request.Cases ?? 0) + (request.Inspections ?? 0) == 0
             ? Refusal.OfField("oversight-count", "cases", $"案件和现场检查各抽取0到{MaxPicked}件，合计至少1件。")
-        : UserInput.Line(request.ValueName).Length == 0 ? Refusal.OfField("oversight-value", "valueName", "请写明用哪个公开随机数抽取。")
+        : UserInput.Line(request.ValueName).Length == 0 ? Refusal.OfField("oversight-value", "valueName", "请填写用于抽取的公开随机数。")
         : !(request.ValueOn > today && request.ValueOn <= request.FinishBy)
-            ? Refusal.OfField("round-value-known", "valueOn", "公开随机数须在名单封存以后才公布，请选明天到计划完成日期之间的一天。")
+            ? Refusal.OfField("round-value-known", "valueOn", "公开随机数须在名单封存以后才公布，请选择明天至计划完成日期之间的日期。")
         : null;
 }

@@ -13,7 +13,7 @@ internal sealed class ReportMending(FileStore store) : EntityAction<OversightFin
         Task.FromResult(
             work.Caller.Is(entity.OwnerId) || (entity.IsOfAgency(work.Caller) && work.Caller.May(Permission.DispatchTasks))
                 ? null
-                : Refusal.OfCaller("oversight-not-owner", "整改情况由责任人或者被稽查单位的负责人报告。")
+                : Refusal.OfCaller("oversight-not-owner", "整改情况由责任人或被稽查单位的负责人报告。")
         );
 
     public override async Task<Refusal?> Execute(OversightFinding entity, Request request, UnitOfWork work)
@@ -21,7 +21,7 @@ internal sealed class ReportMending(FileStore store) : EntityAction<OversightFin
         List<string> files = [.. (request.Files ?? []).Distinct()];
         var proofs = await store.Find(files, work.Cancellation);
         if (proofs.Count < files.Count)
-            return Refusal.OfField("oversight-file-unknown", "files", "有文件没有找到，请重新上传。");
+            return Refusal.OfField("oversight-file-unknown", "files", "部分文件未找到，请重新上传。");
         foreach (var proof in proofs)
             work.Audit.AddEvidence("evidence.add", proof.Sha256, proof.Size);
         (entity.Report, entity.Files, entity.ActedAt) = (UserInput.Text(request.Report), [.. entity.Files.Union(files)], work.Now);

@@ -31,7 +31,7 @@ internal sealed class BeginPaperCheck(MattersDb db, SecondReader reader, LiveSig
     {
         batch = UserInput.Optional(batch) is { } named ? SentName.Sanitise(named, MaxBatchNameLength) : null;
         if (batch is not null && await PaperCheck.VisibleToCaller(db).CountAsync(check => check.Batch == batch, ct) >= MaxInBatch)
-            return Refusal.Of("paper-batch-full", $"一批最多核查{MaxInBatch}份文书。请把其余的另作一批上传。");
+            return Refusal.Of("paper-batch-full", $"一批最多核查{MaxInBatch}份文书。请将其余的另作一批上传。");
         var name = SecondReader.MaskIdentityNumbers(SentName.Sanitise(file.FileName));
         if (file.Length > PaperFileText.MaxBytes)
             return await CheckAndStore(name, batch, PaperFileText.TooLarge, ct);

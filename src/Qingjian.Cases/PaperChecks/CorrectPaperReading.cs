@@ -71,14 +71,14 @@ internal static class CorrectPaperReading
             .. typed.Charges.SelectMany(charge => new[] { charge.Fine?.Yuan, charge.Counted }, (_, yuan) => ("charges", yuan)),
         ];
         return CheckFields(names, text => text?.Length > MaxNameLength, $"不能超过{MaxNameLength}个字。")
-            ?? CheckFields(names, text => text is not null && SecondReader.MaskIdentityNumbers(text) != text, "这里不要填写身份证号码。")
-            ?? CheckFields(periods, text => UserInput.Optional(text) is not null && ToldPeriod.Read(text) is null, "期限请写成数字加“日”“个月”或者“个工作日”。")
+            ?? CheckFields(names, text => text is not null && SecondReader.MaskIdentityNumbers(text) != text, "此处请勿填写身份证号码。")
+            ?? CheckFields(periods, text => UserInput.Optional(text) is not null && ToldPeriod.Read(text) is null, "期限请填写为数字加“日”“个月”或“个工作日”。")
             ?? CheckFields(
                 articles,
                 text => UserInput.Optional(text) is { } given && (given.Length > MaxArticlesLength || reader.ParseArticles(given) is null),
-                "条款请写成“《大气污染防治法》第四十五条”，几条之间用分号隔开。"
+                "条款请填写为“《大气污染防治法》第四十五条”，几条之间用分号隔开。"
             )
-            ?? CheckFields(days, day => day?.Year is < 1900 or > 2099, "日期的年份不对，请核对。")
+            ?? CheckFields(days, day => day?.Year is < 1900 or > 2099, "日期的年份不正确，请核对。")
             ?? CheckFields(amounts, yuan => yuan is < 0 or > MaxAmount, "数额不能是负数，也不能超过一万亿。")
             ?? (typed.Others.Except(FurtherPenalty.Known).Any() ? RefuseField("others", "请从列出的处罚种类中选择。") : null);
     }

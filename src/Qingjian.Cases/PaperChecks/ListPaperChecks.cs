@@ -42,7 +42,7 @@ internal static class ListPaperChecks
             { "defect", "应当补正", check => check.Grave == 0 && check.Defects > 0 },
             { "doubt", "须查案卷", check => check.Grave == 0 && check.Defects == 0 && check.Doubts > 0 },
             { "nothing", "已核对部分未见问题", check => check.Unread == null && check.Grave == 0 && check.Defects == 0 && check.Doubts == 0 },
-            { "unread", "没能读取", check => check.Unread != null },
+            { "unread", "读取失败", check => check.Unread != null },
         },
         ["name"] = new("文件", 28),
         ["result"] = new("结果", ResultLabel, 21) { FormatAs = CellKind.State },
@@ -55,7 +55,7 @@ internal static class ListPaperChecks
         ["defects"] = new("应当补正（处）", 15) { Hidden = true },
         ["doubts"] = new("须查案卷（处）", 15) { Hidden = true },
         ["unreviewed"] = new("待确认（处）", 13),
-        ["notChecked"] = new("没能核对", 44),
+        ["notChecked"] = new("未能核对", 44),
         ["batch"] = new("批次", 24) { EmptyText = "单份" },
         ["uploaderName"] = new("上传人", 10),
         ["uploadedAt"] = new("上传时间"),
@@ -69,7 +69,7 @@ internal static class ListPaperChecks
     private static ColouredLabel ResultLabel(Row row) =>
         row switch
         {
-            { Unread: not null } => new("没能读取", Tone.Orange),
+            { Unread: not null } => new("读取失败", Tone.Orange),
             { Grave: > 0 } => new("可能导致撤销或变更", Tone.Bad),
             { Defects: > 0 } => new("应当补正", Tone.Near),
             { Doubts: > 0 } => new("须查案卷", Tone.Paused),

@@ -18,7 +18,7 @@ internal static class RemovePaperCheck
         if (checks is not [var first, ..])
             return Refusal.NotFound;
         if (checks.Find(check => !db.Caller.Is(check.UploaderId)) is { } foreign && !db.Caller.May(Permission.ScoreFiles))
-            return Refusal.OfCaller("paper-check-foreign", $"这是{foreign.UploaderName}上传的文书，请由本人或者负责案卷评查的人员删除。");
+            return Refusal.OfCaller("paper-check-foreign", $"这是{foreign.UploaderName}上传的文书，请由本人或负责案卷评查的人员删除。");
         db.RemoveRange(checks);
         var title = checks.Count == 1 ? $"删除文书核查 {first.Number}".TrimEnd() : $"删除一批文书核查，共{checks.Count}份";
         await db.Commit(new AuditRecord("paper-check.remove", PaperCheck.Type, first.Id, title), ct);

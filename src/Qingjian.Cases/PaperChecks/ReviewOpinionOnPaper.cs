@@ -16,7 +16,7 @@ internal static class ReviewOpinionOnPaper
         if (check is not { Reading: { } reading, Report: { } report })
             return Refusal.Of("paper-unread", check.Unread!);
         if (check.Unreviewed > 0)
-            return Refusal.Of("paper-findings-open", $"还有{check.Unreviewed}处问题没有确认或者排除。请逐条处理后再生成评查意见。");
+            return Refusal.Of("paper-findings-open", $"还有{check.Unreviewed}处问题未确认或排除。请逐条处理后再生成评查意见。");
         var agency = await agencies.FindForDivision(db.Caller.DivisionCode, ct);
         var paper = new PaperContent("PAPER-CHECK", agency?.Name ?? "", Title, Number: null, [.. Blocks(check, reading, report)]);
         return TypedResults.File(

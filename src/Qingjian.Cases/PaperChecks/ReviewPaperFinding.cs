@@ -14,7 +14,7 @@ internal static class ReviewPaperFinding
             return Refusal.NotFound;
         db.ExpectVersion(check, request.Version);
         if (request.Finding < 1 || check.Report?.Findings.ElementAtOrDefault(request.Finding - 1) is not { } finding)
-            return Refusal.OfField("paper-finding", "finding", "没有这一条问题，请刷新页面后再试。");
+            return Refusal.OfField("paper-finding", "finding", "未找到该问题，请刷新页面后再试。");
         check.SetReview(
             request.Finding,
             request.Confirmed is { } confirmed ? new(request.Finding, confirmed, UserInput.Optional(request.Note), db.Caller.Name, db.Now) : null

@@ -27,9 +27,9 @@ internal static class QualityModule
         services.AddScoped<IDataset, DiscretionSet>().AddScoped<IDataset, ScoreSet>();
         services
             .AddWorkflow<MattersDb, ReviewRound>(ScoringStateMachines.Round)
-            .Corrects<ReviewRound>(it => it.NotCorrected("批次封存后才能证明抽取没有被干预。范围选错的，请作废后重新封存。").WithdrawnBy("void"))
+            .Corrects<ReviewRound>(it => it.NotCorrected("批次封存后才能证明抽取未受干预。如范围选错，请作废后重新封存。").WithdrawnBy("void"))
             .AddWorkflow<MattersDb, FileReview>(ScoringStateMachines.File)
-            .Corrects<FileReview>(it => it.CorrectedBy("object", "answer").NotWithdrawn("案卷是随机抽中的，撤回就等于挑卷。"));
+            .Corrects<FileReview>(it => it.CorrectedBy("object", "answer").NotWithdrawn("案卷是随机抽中的，为保证随机性，不能撤回。"));
         services.AddKeyedScoped<IDataMigration, ClearFilingDays>(DataMigration.FilingDays);
         services.AddRecurring<SettleScores>(TimeSpan.FromHours(1)).AddRecurring<KeepTallies>(TimeSpan.FromMinutes(5));
         return services

@@ -9,7 +9,7 @@ internal sealed class AwaitAnswer(CaseServices services) : SubProcedureAction<Re
     protected override async Task<Refusal?> Execute(Remedy procedure, EmptyRequest request, CaseWork work)
     {
         if (work.Clocks.Limits(procedure.CopyReceivedOn).Find(procedure.AnswerKey()) is null)
-            return Refusal.OfField("remedy-day", "copyReceivedOn", "期限表中没有这一天适用的答复期限，请核对日期。");
+            return Refusal.OfField("remedy-day", "copyReceivedOn", "期限表中没有该日适用的答复期限，请核对日期。");
         await work.StartClock(procedure.AnswerKey(), procedure.CopyReceivedOn);
         return null;
     }

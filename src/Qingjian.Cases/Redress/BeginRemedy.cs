@@ -38,7 +38,7 @@ internal abstract class BeginRemedy<TRequest>(CaseServices services, Debts debts
         [
             new("not-served", "决定已经送达", "", it => it.Case.Decision?.ReceivedOn is null, "本案没有已经送达的决定，不能登记复议、诉讼。") { Hides = true },
             new("remedy-open", "没有正在进行的复议、诉讼", "行政复议法第三十条、行政诉讼法第四十五条", it =>
-                CourtWindow.FindRunningContest(it.Case) is { } open ? $"{open.Word}尚未结束，不能同时进行另一项复议或者诉讼。请先登记它的结果。" : null
+                CourtWindow.FindRunningContest(it.Case) is { } open ? $"{open.Word}尚未结束，不能同时进行另一项复议或诉讼。请先登记其结果。" : null
             ),
         ];
 
@@ -47,7 +47,7 @@ internal abstract class BeginRemedy<TRequest>(CaseServices services, Debts debts
             new("remedy-day", "申请日期在决定和前一次复议、诉讼以后，不晚于今天", "", it =>
                 (it.Case.Execution?.Contests.Max(each => each.Until) ?? it.Case.Decision!.On) is var earliest
                 && (it.Request.AppliedOn < earliest || it.Request.AppliedOn > it.Today)
-                    ? $"申请日期应在{BeijingTime.InChinese(earliest)}以后、今天之前。"
+                    ? $"申请日期不得早于{BeijingTime.InChinese(earliest)}，不得晚于今天。"
                     : null
             )
             {
@@ -58,7 +58,7 @@ internal abstract class BeginRemedy<TRequest>(CaseServices services, Debts debts
                 "收到副本的日期在申请之后，不晚于今天",
                 "",
                 it => it.Request.CopyReceivedOn < it.Request.AppliedOn || it.Request.CopyReceivedOn > it.Today,
-                "收到副本的日期应在申请之后、今天之前。"
+                "收到副本的日期不得早于申请日期，不得晚于今天。"
             )
             {
                 Field = "copyReceivedOn",

@@ -11,12 +11,12 @@ internal sealed class BeginReview(CaseServices services, Debts debts, FileStore 
         long Version,
         [FormField<Remedy>("复议机关")] string Body,
         [FormField<Remedy>] string Number,
-        [FormField<Remedy>("申请日期", Hint = "自这一天起不计加处罚款")] DateOnly AppliedOn,
+        [FormField<Remedy>("申请日期", Hint = "自该日起不计加处罚款")] DateOnly AppliedOn,
         [FormField<Remedy>("收到申请书副本的日期")] DateOnly CopyReceivedOn,
         [FormField<Remedy>("复议请求和理由")] string Claim,
         [FormField("适用简易程序", Optional = true)] bool Simplified = false,
         [FormField("答复通知书和申请书副本", Optional = true)] IReadOnlyList<string>? FileIds = null,
-        [FormField("逾期受理的理由", Optional = true, Hint = "超过申请期限的才填")] string? LateReason = null
+        [FormField("逾期受理的理由", Optional = true, Hint = "超过申请期限时填写")] string? LateReason = null
     ) : IRemedyNotice;
 
     protected override RemedyKind Kind => RemedyKind.Review;
@@ -29,7 +29,7 @@ internal sealed class BeginReview(CaseServices services, Debts debts, FileStore 
     protected override Rule<CaseWork>[] Rules =>
         [
             .. base.Rules,
-            new("remedy-twice", "本决定还没有经过复议、诉讼", "行政复议法第三十条", it =>
+            new("remedy-twice", "本决定尚未经过复议、诉讼", "行政复议法第三十条", it =>
                 it.Case.Execution?.Contests.FirstOrDefault(each => each.FinalOn is not null) is { } heard ? $"本决定已经过{heard.Word}，不能再申请复议。" : null
             ),
         ];

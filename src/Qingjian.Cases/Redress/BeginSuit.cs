@@ -11,11 +11,11 @@ internal sealed class BeginSuit(CaseServices services, Debts debts, FileStore fi
         long Version,
         [FormField<Remedy>("受诉法院", Picker = Picker.Court)] string Body,
         [FormField<Remedy>] string Number,
-        [FormField<Remedy>("起诉日期", Hint = "自这一天起不计加处罚款")] DateOnly AppliedOn,
+        [FormField<Remedy>("起诉日期", Hint = "自该日起不计加处罚款")] DateOnly AppliedOn,
         [FormField<Remedy>("收到起诉状副本的日期")] DateOnly CopyReceivedOn,
         [FormField<Remedy>("诉讼请求和理由")] string Claim,
         [FormField("应诉通知书和起诉状副本", Optional = true)] IReadOnlyList<string>? FileIds = null,
-        [FormField("逾期受理的理由", Optional = true, Hint = "超过起诉期限的才填")] string? LateReason = null
+        [FormField("逾期受理的理由", Optional = true, Hint = "超过起诉期限时填写")] string? LateReason = null
     ) : IRemedyNotice;
 
     protected override RemedyKind Kind => RemedyKind.Suit;

@@ -18,8 +18,8 @@ internal sealed class ChangeDecision(CaseServices services, UndoDecisionEffects 
         long Version,
         [FormField("纠错原因")] UndoneGround Ground,
         [FormField("变更的事实和理由", MaxLength = 2000)] string Reason,
-        [FormField("变更后的罚款（元）", Optional = true, Hint = "不变的不填；不再罚款的填0")] Money? Fine = null,
-        [FormField("变更后没收的违法所得（元）", Optional = true, Hint = "不变的不填")] Money? Confiscated = null,
+        [FormField("变更后的罚款（元）", Optional = true, Hint = "不变的无需填写；不再罚款的填0")] Money? Fine = null,
+        [FormField("变更后没收的违法所得（元）", Optional = true, Hint = "不变的无需填写")] Money? Confiscated = null,
         [FormField("减轻处罚的法定情形", Optional = true, MaxLength = 500, Hint = "罚款低于法定最低额的填写，写入变更决定书")] string? Mitigation = null,
         [FormField(IHasApprovalItems.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
     ) : IHasApprovalItems, IHasReason;
@@ -34,10 +34,10 @@ internal sealed class ChangeDecision(CaseServices services, UndoDecisionEffects 
             ResultChanges.NotHeld.When(it => it.Case.FindDecisionDisproof() is not null),
             new(
                 "no-fine",
-                "决定有罚款或者没收款",
+                "决定有罚款或没收款",
                 "",
                 it => it.Case.Decision?.Penalty is not ({ Fine: not null } or { Confiscated: not null }),
-                "本案没有可以变更的罚款、没收款。"
+                "本案没有可变更的罚款、没收款。"
             )
             {
                 Hides = true,
@@ -51,7 +51,7 @@ internal sealed class ChangeDecision(CaseServices services, UndoDecisionEffects 
             ),
             new("fine-under", "罚款低于法定最低额的，写明法定的减轻情形", "行政处罚法第三十二条", it =>
                 FindUndercutMinimum(it.Case, it.Request) is { } min && string.IsNullOrWhiteSpace(it.Request.Mitigation)
-                    ? $"罚款低于法定最低额 {min} 元的属于减轻处罚，请写明法定的减轻情形；不应处罚的，请按撤销办理。"
+                    ? $"罚款低于法定最低额 {min} 元的属于减轻处罚，请填写法定的减轻情形；如不应处罚，请按撤销办理。"
                     : null
             )
             {

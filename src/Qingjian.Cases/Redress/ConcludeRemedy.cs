@@ -14,12 +14,12 @@ internal sealed class ConcludeRemedy(CaseServices services, Debts debts, FileSto
         long Version,
         [FormField<Remedy>] RemedyOutcome Outcome,
         [FormField("生效日期", Hint = "复议决定送达当事人之日；判决、裁定发生法律效力之日")] DateOnly On,
-        [FormField("决定书、判决书或者裁定书的文号", MaxLength = 60)] string Number,
+        [FormField("决定书、判决书或裁定书的文号", MaxLength = 60)] string Number,
         [FormField<Remedy>] string Reason,
-        [FormField("决定书、判决书或者裁定书")] IReadOnlyList<string> FileIds,
-        [FormField("纠错原因", Optional = true, Hint = "变更、撤销、确认违法或者无效的必填")] UndoneGround? Ground = null,
-        [FormField("变更后的罚款（元）", Optional = true, Hint = "变更的才填；不再罚款的填0")] Money? Fine = null,
-        [FormField("变更后没收的违法所得（元）", Optional = true, Hint = "不变的不填")] Money? Confiscated = null
+        [FormField("决定书、判决书或裁定书")] IReadOnlyList<string> FileIds,
+        [FormField("纠错原因", Optional = true, Hint = "变更、撤销、确认违法或无效时必填")] UndoneGround? Ground = null,
+        [FormField("变更后的罚款（元）", Optional = true, Hint = "结果为变更时填写；不再罚款的填0")] Money? Fine = null,
+        [FormField("变更后没收的违法所得（元）", Optional = true, Hint = "不变的无需填写")] Money? Confiscated = null
     ) : IRequest, IHasReason;
 
     protected override async Task<Refusal?> Execute(Remedy procedure, Request request, CaseWork work)
@@ -58,7 +58,7 @@ internal sealed class ConcludeRemedy(CaseServices services, Debts debts, FileSto
 
     private static Refusal? ValidateOutcome(Remedy procedure, Request request, bool undoes, DateOnly today) =>
         request.On < (procedure.AppealedOn ?? procedure.AppliedOn) || request.On > today
-            ? Refusal.OfField("remedy-day", "on", "生效日期应在申请（上诉）之后、今天之前。")
+            ? Refusal.OfField("remedy-day", "on", "生效日期不得早于申请（上诉）日期，不得晚于今天。")
         : request.Outcome == RemedyOutcome.Upheld && procedure.AnsweredOn is null
             ? Refusal.OfField("not-answered", "outcome", "本机关尚未提交答复和证据，请先提交答复（行政复议法第四十八条、第七十条，行政诉讼法第六十七条）。")
         : undoes && request.Ground is null ? Refusal.OfField("required", "ground", "请选择纠错原因（行政复议法第六十三条至第六十七条、行政诉讼法第七十条）。")

@@ -32,7 +32,7 @@ internal sealed class CorrectRemedy(CaseServices services, Debts debts, Rulebook
         if (correction.Changed(nameof(procedure.CopyReceivedOn)) && await services.Clocks.FindLatest(procedure.Id, procedure.AnswerKey(), ct) is { } answer)
         {
             if (services.Clocks.Limits(procedure.CopyReceivedOn).Find(procedure.AnswerKey()) is null)
-                return Refusal.OfField("remedy-day", "copyReceivedOn", "期限表中没有这一天适用的答复期限，请核对日期。");
+                return Refusal.OfField("remedy-day", "copyReceivedOn", "期限表中没有该日适用的答复期限，请核对日期。");
             if (RestartClock(correction, answer, procedure.CopyReceivedOn) is { } refused)
                 return refused;
             procedure.RecordActivity(procedure.ActedAt, await services.Clocks.FindRunning(procedure.Id, ct));
@@ -57,7 +57,7 @@ internal sealed class CorrectRemedy(CaseServices services, Debts debts, Rulebook
                 return failed;
             await debts.Settle(new CaseWork(services, caseFile, correction.Work, procedure));
             correction.NoteConsequence("加处罚款和申请强制执行的期限", "按更正后的日期重新计算");
-            correction.RequireApproval("这个日期决定加处罚款和案件的期限");
+            correction.RequireApproval("该日期决定加处罚款和案件的期限");
         }
         if (caseFile.OnTheSpot)
             await services.SpotPenaltyCases.CopyToPenalty(caseFile, ct);
@@ -71,18 +71,18 @@ internal sealed class CorrectRemedy(CaseServices services, Debts debts, Rulebook
         if (correction.Changed([.. days, nameof(procedure.Outcome), nameof(procedure.OutcomeNumber), nameof(procedure.Reason)]))
             return Task.FromResult<Refusal?>(Refusal.Of("correction-value", "撤回结果请单独提交，日期、文号和理由在重新登记时填写。"));
         correction.RequireApproval("复议、诉讼的结果决定处罚是否执行");
-        correction.NoteConsequence(procedure.Kind.InChinese(), "回到登记结果以前；生效后请立即“登记结果”，填写正确的");
+        correction.NoteConsequence(procedure.Kind.InChinese(), "回到登记结果以前；生效后请立即“登记结果”，填写正确的结果");
         correction.NoteConsequence("加处罚款和各项期限", "按审理期间处理，重新登记后按正确的结果计算");
         if (!LeftDecisionStanding(procedure))
         {
             correction.NoteConsequence(procedure.DecisionNumber, "决定、罚款、已缴的款项、案件状态和随之作废的文书恢复原状，不再统计为被纠正的决定");
-            correction.NoteConsequence("决定公开", "还没有撤回的继续公开，还没有公开的回到待公开；已经撤回的，请在“处罚公示”里重新公开");
-            correction.NoteUnchanged("联合惩戒函和典型案例", "已经因此停止或者撤下的不恢复，需要的请重新办理");
-            correction.NoteUnchanged("当事人", "可能已经在企业端看到登记错的结果，请书面告知");
+            correction.NoteConsequence("决定公开", "尚未撤回的继续公开，尚未公开的回到待公开；如已经撤回，请在“处罚公示”中重新公开");
+            correction.NoteUnchanged("联合惩戒函和典型案例", "已经因此停止或撤下的不恢复，如有需要，请重新办理");
+            correction.NoteUnchanged("当事人", "可能已经在企业端看到错误的结果，请书面告知");
         }
         if (procedure.Outcome == RemedyOutcome.Changed)
-            correction.NoteConsequence("变更后的缴款通知", "作废；已经公开的，请按待办撤回公开");
-        correction.NoteUnchanged("此后的催告、强制执行申请和缴款", "不变；实际结果是撤销或者变更而已经申请执行的，请书面告知法院");
+            correction.NoteConsequence("变更后的缴款通知", "作废；如已经公开，请按待办撤回公开");
+        correction.NoteUnchanged("此后的催告、强制执行申请和缴款", "不变；实际结果是撤销或变更而已经申请执行的，请书面告知法院");
         return correction.Work.RunAction<Remedy, ReopenRemedy, EmptyRequest>(procedure, new(procedure.Version));
     }
 
@@ -90,16 +90,16 @@ internal sealed class CorrectRemedy(CaseServices services, Debts debts, Rulebook
     {
         var (procedure, today) = (correction.Entity, correction.Work.Today);
         if (correction.Changed(nameof(procedure.Outcome)) && !EndedUnheard(procedure.Outcome))
-            return Refusal.OfField("correction-value", "outcome", "这里只能在撤回申请（撤诉）和驳回申请（驳回起诉）之间更正。其他结果请点“撤回，重新登记”。");
+            return Refusal.OfField("correction-value", "outcome", "此处只能在撤回申请（撤诉）和驳回申请（驳回起诉）之间更正。其他结果请点击“撤回，重新登记”。");
         if (correction.Changed(nameof(procedure.AppliedOn), nameof(procedure.CopyReceivedOn)))
             if (procedure.CopyReceivedOn < procedure.AppliedOn || procedure.CopyReceivedOn > (procedure.AnsweredOn ?? today))
-                return Refusal.OfField("remedy-day", "copyReceivedOn", "收到副本的日期应在申请之后，不晚于今天和提交答复的那天。");
+                return Refusal.OfField("remedy-day", "copyReceivedOn", "收到副本的日期应在申请之后，不晚于今天和提交答复的日期。");
         if (!correction.Changed(nameof(procedure.AppliedOn), nameof(procedure.EndedOn)))
             return null;
         var contests = caseFile.Execution?.Contests.ToList() ?? [];
         var at = contests.FindIndex(each => each.TrackId == procedure.Id);
         if (at < 0 || caseFile.Decision is not { } decision || decision.PaperId != procedure.DecisionPaperId)
-            return Refusal.Of("correction-barred", "原决定已经撤销或者变更，按这些日期算出的款项已经结转，不能再改。");
+            return Refusal.Of("correction-barred", "原决定已经撤销或变更，按这些日期计算的款项已经结转，不能再改。");
         var earliest = contests.Take(at).Max(each => each.Until) ?? decision.On;
         if (procedure.AppliedOn < earliest || procedure.AppliedOn > procedure.AppealedOn || procedure.AppliedOn > procedure.StayedOn)
             return Refusal.OfField("remedy-day", "appliedOn", $"申请日期应在{BeijingTime.InChinese(earliest)}以后，不晚于停止执行和上诉。");

@@ -21,14 +21,14 @@ internal sealed class PassReviewOn(CaseServices services) : EndReviewApplication
 {
     internal sealed record Request(
         long Version,
-        [FormField("复议机关", Picker = Picker.Unit, Optional = true, MaxLength = 100, Hint = "不填的，用本机关登记的复议机关")] string? Body,
+        [FormField("复议机关", Picker = Picker.Unit, Optional = true, MaxLength = 100, Hint = "不填时，用本机关登记的复议机关")] string? Body,
         [FormField("维持决定的理由", MaxLength = 2000)] string Reason
     ) : IRequest, IHasReason;
 
     protected override async Task<Refusal?> Execute(ReviewApplication procedure, Request request, CaseWork work)
     {
         if ((string.IsNullOrWhiteSpace(request.Body) ? work.Case.Agency.ReviewBody : request.Body.Trim()) is not { } body)
-            return Refusal.OfField("required", "body", "本机关没有登记复议机关，请填写。");
+            return Refusal.OfField("required", "body", "本机关未登记复议机关，请填写。");
         var paper = await work.Issue("REVIEW-FORWARD", head => RemedyPapers.ForwardingBlocks(work.Case, procedure, body, request.Reason, head));
         work.AddHistory($"复议申请转送{body}（{paper.Number}）");
         return await EndApplication(procedure, work, "已转送", work.Today);
@@ -47,10 +47,7 @@ internal sealed class RecordOwnCorrection(CaseServices services) : EndReviewAppl
     protected override Task<Refusal?> Guard(ReviewApplication procedure, CaseWork work) =>
         Task.FromResult(
             work.Case.Decision?.PaperId == procedure.DecisionPaperId
-                ? Refusal.Of(
-                    "not-corrected",
-                    "决定还没有撤销或者变更。需要自行纠正的，请负责人先办理“撤销决定”或者“变更决定”（行政复议法实施条例第三十八条）。"
-                )
+                ? Refusal.Of("not-corrected", "决定尚未撤销或变更。如需自行纠正，请负责人先办理“撤销决定”或“变更决定”（行政复议法实施条例第三十八条）。")
                 : null
         );
 

@@ -9,7 +9,12 @@ internal sealed class ReceiveReview(CaseServices services) : CaseAction<ReceiveR
 {
     internal sealed record Request(
         long Version,
-        [FormField("收到申请的日期", NotFuture = true, Code = "remedy-day", Hint = "当事人把申请交到本机关的用这里；复议机关已经受理的，用“登记行政复议”")]
+        [FormField(
+            "收到申请的日期",
+            NotFuture = true,
+            Code = "remedy-day",
+            Hint = "当事人向本机关提交申请时在此登记；复议机关已经受理的，请使用“登记行政复议”"
+        )]
             DateOnly On,
         [FormField<ReviewApplication>] string Claim,
         [FormField("复议申请书", Optional = true)] IReadOnlyList<string>? FileIds = null
@@ -25,7 +30,7 @@ internal sealed class ReceiveReview(CaseServices services) : CaseAction<ReceiveR
                 "前一份复议申请已经处理",
                 "",
                 async it => (await it.SubProcedures()).Any(procedure => procedure is ReviewApplication { State: ReviewApplicationState.Received }),
-                "已有一份复议申请没有处理，请先处理。"
+                "已有一份复议申请未处理，请先处理。"
             ),
         ];
 
@@ -71,7 +76,7 @@ internal sealed class AwaitPassingOn(CaseServices services) : SubProcedureAction
         foreach (var key in ReviewApplication.DeadlineKeys)
         {
             if (work.Clocks.Limits(procedure.ReceivedOn).Find(key) is null)
-                return Refusal.OfField("remedy-day", "on", "期限表中没有这一天适用的转送期限，请核对日期。");
+                return Refusal.OfField("remedy-day", "on", "期限表中没有该日适用的转送期限，请核对日期。");
             await work.StartClock(key, procedure.ReceivedOn);
         }
         return null;

@@ -26,7 +26,7 @@ internal sealed class RecordAppeal(CaseServices services) : SubProcedureAction<R
     protected override Task<Refusal?> Execute(Remedy procedure, Request request, CaseWork work)
     {
         if (request.On < procedure.AnsweredOn)
-            return Task.FromResult<Refusal?>(Refusal.OfField("remedy-day", "on", "上诉日期应在答辩之后、今天之前。"));
+            return Task.FromResult<Refusal?>(Refusal.OfField("remedy-day", "on", "上诉日期不得早于答辩日期，不得晚于今天。"));
         work.AddHistory($"{procedure.Body}一审（{procedure.Number}）后上诉至{request.Body.Trim()}");
         (procedure.AppealedOn, procedure.Body, procedure.Number) = (request.On, request.Body.Trim(), request.Number.Trim());
         return Task.FromResult<Refusal?>(null);

@@ -96,7 +96,7 @@ internal static class RedressModule
                     .FieldOnceSet(x => x.Reason)
                     .Parts(CorrectRemedy.Parts)
                     .AfterChange(correction => correction.Get<CorrectRemedy>().Correct(correction))
-                    .NotCorrected("结果选错的，点“撤回，重新登记”。此后已经退款、重新调查或者另作决定等情形不能撤回，点开会写明怎么办。")
+                    .NotCorrected("如结果有误，请点击“撤回，重新登记”。此后已经退款、重新调查或另作决定等情形不能撤回，打开后可查看处理办法。")
                     .WithdrawnBy("conclude")
             )
             .AddRows(model => model.Entity<ReviewApplication>().Property(each => each.FileIds).AsJson())

@@ -40,24 +40,24 @@ internal sealed class ReopenRemedy(CaseServices services, Debts debts) : SubProc
         procedure.Outcome switch
         {
             RemedyOutcome.HeldUnlawful => "实际是维持的，照常执行，并在本局网站重新公开；"
-                + "实际是撤销或者变更的，请负责人在案件里“撤销决定”或者“变更决定”，理由写这份文书。",
-            RemedyOutcome.Changed => "实际是撤销或者数额更低的，缴款通知送达后，由负责人在案件里“撤销决定”或者“变更决定”；"
-                + "实际是维持或者数额更高的，不要登记退款，按原文书在本系统以外催缴。",
-            _ => "实际是责令重作的，请负责人在案件里“重新调查”；"
-                + "实际是维持或者变更的，决定仍然有效：不要登记退款，不要重新处罚，按原文书在本系统以外催缴、申请执行和公开。",
+                + "实际是撤销或变更的，请负责人在案件中“撤销决定”或“变更决定”，理由中注明该文书。",
+            RemedyOutcome.Changed => "实际是撤销或数额更低的，缴款通知送达后，由负责人在案件中“撤销决定”或“变更决定”；"
+                + "实际是维持或数额更高的，请勿登记退款，按原文书在本系统以外催缴。",
+            _ => "实际是责令重作的，请负责人在案件中“重新调查”；"
+                + "实际是维持或变更的，决定仍然有效：请勿登记退款，请勿重新处罚，按原文书在本系统以外催缴、申请执行和公开。",
         };
 
     private static string? CheckCanReopen(Remedy procedure, Case caseFile)
     {
-        const string note = "请在这里更正“主要理由”，写明文书上的实际结果";
+        const string note = "请在此处更正“主要理由”，写明文书上的实际结果";
         if (!CorrectRemedy.LeftDecisionStanding(procedure))
             return RestoreDecision.DescribeObstacle(procedure, caseFile) is { } obstacle
-                ? $"{obstacle}，这个结果不能撤回。{note}。{DescribeAlternative(procedure)}"
+                ? $"{obstacle}，该结果不能撤回。{note}。{DescribeAlternative(procedure)}"
                 : null;
         if (caseFile.Decision?.PaperId != procedure.DecisionPaperId)
-            return $"原决定后来已经撤销或者变更，这个结果不再影响执行。{note}。";
+            return $"原决定后来已经撤销或变更，该结果不再影响执行。{note}。";
         return caseFile.Execution?.Contests is [.., var last] && last.TrackId == procedure.Id
             ? null
-            : $"此后又登记了复议或者诉讼，案件按后一个结果办理。{note}；决定实际已被撤销或者变更的，请负责人在案件里“撤销决定”或者“变更决定”。";
+            : $"此后又登记了复议或诉讼，案件按后一个结果办理。{note}；如决定实际已被撤销或变更，请负责人在案件中“撤销决定”或“变更决定”。";
     }
 }

@@ -17,24 +17,24 @@ internal sealed class RestoreDecision(CaseServices services, Debts debts) : Case
     public static string? DescribeObstacle(Remedy procedure, Case caseFile)
     {
         if (caseFile.OnTheSpot)
-            return "当场处罚已经按这个结果处理";
+            return "当场处罚已经按该结果处理";
         if (procedure.Outcome == RemedyOutcome.Remanded)
             return "案件已经重新调查";
         if (caseFile.Undone.Find(each => each.Before?.TrackId == procedure.Id) is not { Before: { } before } undone)
-            return "系统没有保存登记这个结果以前的案件状态";
+            return "系统没有保存登记该结果以前的案件状态";
         var decisionStands = undone.How == UndoneHow.HeldUnlawful;
         if (!ReferenceEquals(undone, caseFile.Undone[^1]) || caseFile.Decision?.PaperId != (decisionStands ? undone.Decision.PaperId : undone.PaperId))
-            return "此后又作出、变更或者撤销了决定";
+            return "此后又作出、变更或撤销了决定";
         if (caseFile.Refunds.Count != before.Refunds)
             return "此后已经退款";
         if (caseFile.Execution?.Contests is [.., var last] && last.TrackId != procedure.Id)
-            return "此后又登记了复议或者诉讼";
+            return "此后又登记了复议或诉讼";
         if (caseFile.State == CaseState.Closed && !(decisionStands && before.State == CaseState.Closed))
             return "此后已经结案";
         if (undone.How == UndoneHow.Changed)
             return caseFile.State == CaseState.Decided && caseFile.Execution!.Payments.All(each => each.Channel == "抵缴")
                 ? null
-                : "变更后的缴款通知已经送达或者履行";
+                : "变更后的缴款通知已经送达或履行";
         return decisionStands || caseFile.State == CaseState.Revoked ? null : "案件已经重新调查";
     }
 
@@ -42,7 +42,7 @@ internal sealed class RestoreDecision(CaseServices services, Debts debts) : Case
     {
         var caseFile = work.Case;
         if (caseFile.Undone is not [.., { Before: { } before } undone])
-            return Refusal.Of("correction-barred", "本案没有可以撤回的复议、诉讼结果。");
+            return Refusal.Of("correction-barred", "本案没有可撤回的复议、诉讼结果。");
         caseFile.Undone = caseFile.Undone[..^1];
         if (undone.How != UndoneHow.HeldUnlawful && await Restore(work, undone, before) is { } why)
             return why;

@@ -33,7 +33,7 @@ internal sealed class ReviewApplication : SubProcedure, IStateful<ReviewApplicat
             "",
             State.InChinese(),
             $"/review-applications/{Id}",
-            State == ReviewApplicationState.Received ? [EntryForOthers(Permission.LegalReview, "转送复议机关或者自行纠正")] : []
+            State == ReviewApplicationState.Received ? [EntryForOthers(Permission.LegalReview, "转送复议机关或自行纠正")] : []
         )
         {
             Group = WorkGroup.Cases,

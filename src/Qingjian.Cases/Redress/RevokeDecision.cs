@@ -24,7 +24,7 @@ internal sealed class RevokeDecision(CaseServices services, UndoDecisionEffects 
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
     protected override Rule<CaseWork>[] Rules =>
-        [new("no-decision", "有可以撤销的决定", "", it => it.Case.Decision is null, "本案没有可以撤销的决定。") { Hides = true }];
+        [new("no-decision", "有可以撤销的决定", "", it => it.Case.Decision is null, "本案没有可撤销的决定。") { Hides = true }];
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {

@@ -9,7 +9,7 @@ internal sealed class StayExecution(CaseServices services) : SubProcedureAction<
     internal sealed record Request(
         long Version,
         [FormField("停止执行的日期", NotFuture = true, Code = "remedy-day")] DateOnly On,
-        [FormField("决定或者裁定的文号和理由", MaxLength = 500)] string Reason
+        [FormField("决定或裁定的文号和理由", MaxLength = 500)] string Reason
     ) : IRequest, IHasReason;
 
     protected override Task<bool> IsOffered(Remedy procedure, CaseWork work) => Task.FromResult(procedure.StayedOn is null);
@@ -20,7 +20,7 @@ internal sealed class StayExecution(CaseServices services) : SubProcedureAction<
     protected override Task<Refusal?> Execute(Remedy procedure, Request request, CaseWork work)
     {
         if (request.On < procedure.AppliedOn)
-            return Task.FromResult<Refusal?>(Refusal.OfField("remedy-day", "on", "日期应在申请之后、今天之前。"));
+            return Task.FromResult<Refusal?>(Refusal.OfField("remedy-day", "on", "日期不得早于申请日期，不得晚于今天。"));
         procedure.StayedOn = request.On;
         work.Case.Note(procedure, contest => contest with { Stayed = true });
         return Task.FromResult<Refusal?>(null);

@@ -43,7 +43,7 @@ internal sealed class UndoDecisionEffects(Debts debts)
             return Refusal.OfField("not-changed", "fine", "请填写变更后的数额：低于原数额，不小于零，最多两位小数。");
         var other = oldPenalty.Other.Where(kind => kind != PenaltyKinds.Confiscation || newConfiscated > Money.Zero || oldPenalty.Confiscated is null).ToList();
         if (newFine + newConfiscated == Money.Zero && !oldPenalty.Warning && other.Count == 0)
-            return Refusal.OfField("nothing-left", "fine", "变更后不再有任何处罚的，请按撤销办理。");
+            return Refusal.OfField("nothing-left", "fine", "如变更后不再有任何处罚，请按撤销办理。");
         // A change states only the total. The share of each violation is known only if just one of them was fined.
         var onlyOneFined = oldPenalty.Parts?.Count(part => part.Fine is not null) == 1 && newFine > Money.Zero;
         var parts =

@@ -25,8 +25,7 @@ internal sealed class CloseSpotPenalty(Clocks clocks, MattersDb db, Approvals ap
         : entity.FindOpenContest() is { } contest ? Refusal.Of("track-open", $"结案以前须先登记{contest.Word}的结果。")
         : entity.Amended is { ReceivedOn: null } ? Refusal.Of("not-served", "变更后的缴款通知尚未送达，请送达后再结案。")
         : entity.Overpaid ? Refusal.Of("refund-open", "尚有款项应当退还当事人（行政处罚法第七十四条），请退还并登记后再结案。")
-        : !entity.IsMoneySettled()
-            ? Refusal.Of("unpaid", "罚款（含加处罚款）尚未缴清，法院也没有受理强制执行申请，不能结案（生态环境行政处罚办法第七十七条）。")
+        : !entity.IsMoneySettled() ? Refusal.Of("unpaid", "罚款（含加处罚款）尚未缴清，法院也未受理强制执行申请，不能结案（生态环境行政处罚办法第七十七条）。")
         : OtherDuties.CheckBankTold(entity.Execution) is { } untold ? Refusal.Of("bank-not-told", untold)
         : await FindPendingStep(entity, work.Cancellation) is { } pending ? Refusal.Of("track-open", $"结案以前须先{pending}。")
         : null;

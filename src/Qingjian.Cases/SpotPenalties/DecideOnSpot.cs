@@ -148,7 +148,7 @@ internal sealed class DecideOnSpot(
             ),
             new(Jurisdiction.Code, Jurisdiction.Condition, Jurisdiction.Article, it =>
                 jurisdiction.DescribeOutside(it.Clue, it.Draft.Place, it.Draft.Agency!) is { } outside
-                    ? $"{outside}请把线索移送发生地的生态环境部门；如另有管辖的依据，请提请立案。"
+                    ? $"{outside}请将线索移送发生地的生态环境部门；如另有管辖的依据，请提请立案。"
                     : null
             ),
             new("party-incomplete", PaperHeading.PartyCondition, PaperHeading.Article, it => CheckPartyComplete(it.Party, it.SourceId, it.Stop)),
@@ -169,7 +169,7 @@ internal sealed class DecideOnSpot(
                 "不当场认定超标",
                 "行政处罚法第五十一条",
                 it => ElementLaw.Exceeds.IsMatch($"{it.Ask.Facts}。{ListBases(it.Draft).FirstOrDefault(each => each.Key == it.Ask.BasisKey)?.Title}"),
-                "超标须由监测报告或者经过审核的自动监测数据证明，不能当场认定。请提请立案；处罚的不是超标的，请不在违法事实中认定超标。"
+                "超标须由监测报告或经过审核的自动监测数据证明，不能当场认定。请提请立案；处罚的不是超标的，请不在违法事实中认定超标。"
             )
             {
                 Field = "facts",
@@ -413,10 +413,10 @@ internal sealed class DecideOnSpot(
 
     private async Task<Refusal?> CheckPartyComplete(Party party, string? enterpriseId, CancellationToken ct) =>
         party.Form is not null
-            ? PaperHeading.CheckParty(party, "请在本页填全。", path: null)
+            ? PaperHeading.CheckParty(party, "请在本页补全。", path: null)
                 ?? await services.CheckNotPlantName(party, enterpriseId, "", $"/sources/{enterpriseId}?edit=basic", ct)
-        : enterpriseId is null ? PaperHeading.CheckParty(party, "当事人是公民的请在本页填全；是单位的，请按普通程序立案后补正当事人信息。", path: null)
-        : PaperHeading.CheckParty(party, "请监控中心或者监管科室先在企业档案中补全。", $"/sources/{enterpriseId}?edit=basic")
+        : enterpriseId is null ? PaperHeading.CheckParty(party, "如当事人是公民，请在本页补全；如为单位，请按普通程序立案后补正当事人信息。", path: null)
+        : PaperHeading.CheckParty(party, "请监控中心或监管科室先在企业档案中补全。", $"/sources/{enterpriseId}?edit=basic")
             ?? await services.CheckNotPlantName(party, enterpriseId, "", $"/sources/{enterpriseId}?edit=basic", ct);
 
     private Outcome<(string Violated, string Basis)> ResolveArticles(Request request, CaseDraft draft, Party party, string division)
@@ -424,7 +424,7 @@ internal sealed class DecideOnSpot(
         if (request.BasisKey is null)
             return ParseTypedArticles(request, draft.ActTo);
         if (ListBases(draft).FirstOrDefault(each => each.Key == request.BasisKey) is not { } basis)
-            return Refusal.OfField("no-basis", "basisKey", "这项依据不能用于当场处罚，请重新选择（行政处罚法第五十一条）。");
+            return Refusal.OfField("no-basis", "basisKey", "该项依据不能用于当场处罚，请重新选择（行政处罚法第五十一条）。");
         var choice = BuildLawChoice(basis, draft, division);
         var compared = OldOrLighter.Compare(choice, choice.Candidates, party, defied: false, db.Today, SpotRules.ToImposed(request.Fine, request.Warning));
         var applied = new AppliedBasis(choice, party, compared, law.CheckOwnPower(basis, draft.Agency!.Division, db.Today))

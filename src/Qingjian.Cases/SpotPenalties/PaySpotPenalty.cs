@@ -14,8 +14,8 @@ internal sealed class PaySpotPenalty(SpotCases cases, RecordPayment act) : AsOnC
         [FormField("罚款（元）", From = CaseFact.FineOwed)] Money Principal,
         [FormField("票据号", MaxLength = 60)] string ReceiptNo,
         [FormField("加处罚款（元）", Optional = true)] Money? LateFee = null,
-        [FormField("缴款方式", Optional = true, Hint = "不填为银行")] string? Channel = null,
-        [FormField("缴款凭证", Optional = true, Hint = "银行回单或票据的扫描件，也可以以后补传")] string? VoucherFileId = null
+        [FormField("缴款方式", Optional = true, Hint = "不填默认为银行")] string? Channel = null,
+        [FormField("缴款凭证", Optional = true, Hint = "银行回单或票据的扫描件，也可事后补传")] string? VoucherFileId = null
     ) : IRequest;
 
     public override async Task<Refusal?> Guard(SpotPenalty entity, UnitOfWork work) =>

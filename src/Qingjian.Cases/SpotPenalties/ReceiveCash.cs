@@ -19,7 +19,7 @@ internal sealed class ReceiveCash(Clocks clocks) : SpotPenaltyAction<ReceiveCash
     protected override async Task<Refusal?> Change(SpotPenalty spot, Request request, UnitOfWork work)
     {
         if (request.On < BeijingTime.DayOf(spot.DecidedAt))
-            return Refusal.OfField("cash-day", "on", "日期应在收缴之后、今天之前。");
+            return Refusal.OfField("cash-day", "on", "日期不得早于收缴日期，不得晚于今天。");
         spot.Cash = spot.Cash! with { HandedInOn = request.On };
         await Clocks.End(spot.Id, "cash_handover", request.On, "已交至机关", work.Cancellation);
         await Clocks.Start(

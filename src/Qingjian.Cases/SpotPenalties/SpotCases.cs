@@ -11,7 +11,7 @@ namespace Qingjian.Cases.SpotPenalties;
 /// <summary>Builds the stand-in case for an on-the-spot penalty, and copies changes to that case back to the penalty.</summary>
 internal sealed class SpotCases(MattersDb db, IAgencies agencies, Clocks clocks, Debts debts) : ISpotPenaltyCases
 {
-    public static readonly Refusal NoAgency = Refusal.Of("no-agency", "没有找到本区域的执法机关，请先在“机构”中登记生态环境局。");
+    public static readonly Refusal NoAgency = Refusal.Of("no-agency", "未找到本区域的执法机关，请先在“机构”中登记生态环境局。");
 
     // A cache, because a page needs the stand-in once for each of its buttons.
     private readonly Dictionary<string, (Agency? Agency, string? ThreadId)> origins = [];

@@ -171,7 +171,7 @@ internal sealed class SpotPenalty : IStateful<SpotState>, INumbered, IOfEnterpri
             _ when IsMoneySettled() => null,
             { State: SpotState.Demanded, Execution.DemandedOn: null } => "送达催告书",
             { State: SpotState.Demanded, Execution.Objections: [.., { AnsweredOn: null }] } => "复核催告后的申辩",
-            { State: SpotState.Demanded } => "登记缴款或者申请强制执行",
+            { State: SpotState.Demanded } => "登记缴款或申请强制执行",
             { State: SpotState.Court } => "登记法院受理",
             _ => "登记缴款",
         };

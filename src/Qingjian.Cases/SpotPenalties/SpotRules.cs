@@ -27,10 +27,10 @@ internal static class SpotRules
     [
         new(
             "spot-penalty",
-            "处罚是警告，或者大于零的罚款",
+            "处罚是警告，或大于零的罚款",
             "",
             it => it.Ask.Fine is { } fine ? fine <= Money.Zero || !fine.IsWholeFen : !it.Ask.Warning,
-            "请选择警告，或者填写罚款数额：大于零，最多两位小数。"
+            "请选择警告，或填写罚款数额：大于零，最多两位小数。"
         )
         {
             Field = "fine",
@@ -112,7 +112,7 @@ internal static class SpotRules
             "以其他理由当场收缴的，写明具体情形",
             "行政处罚法第六十八条、第六十九条",
             it => it.Ask.Cash is { Ground: not CashGround.Small } cash && string.IsNullOrWhiteSpace(cash.Note),
-            "请写明可以当场收缴的具体情形。"
+            "请填写可以当场收缴的具体情形。"
         )
         {
             Field = "cash",
@@ -122,14 +122,14 @@ internal static class SpotRules
             "以事后难以执行为由当场收缴的，选明原因",
             "行政处罚法第六十八条",
             it => it.Ask.Cash is { Ground: CashGround.HardToCollect } cash && !(cash.Obstacle is { } obstacle && Enum.IsDefined(obstacle)),
-            "请选择事后难以执行的原因。都不符合的，不能当场收缴，请当事人到银行缴纳。"
+            "请选择事后难以执行的原因。均不符合的，不能当场收缴，请当事人到银行缴纳。"
         )
         {
             Field = "cash",
         },
         new("cash-barred", "事后难以执行的原因与当事人的登记情况不矛盾", "行政处罚法第六十八条", it =>
             it is { Ask.Cash: { Ground: CashGround.HardToCollect, Obstacle: CashObstacle.NoFixedAbode }, Party.Kind: not PartyKind.Person }
-                ? $"当事人登记的住所是“{it.Party.Address}”，不属于没有固定的住所或者经营场所。请当事人到银行缴纳。"
+                ? $"当事人登记的住所是“{it.Party.Address}”，不属于没有固定的住所或经营场所。请当事人到银行缴纳。"
                 : null
         )
         {
@@ -160,14 +160,14 @@ internal static class SpotRules
     /// <summary>Rules on the kind and amount of the penalty under any basis, from the catalogue or typed.</summary>
     public static readonly Rule<(LawCandidate Basis, Money? Fine, bool Warns)>[] PenaltyRangeRules =
     [
-        new("ordered-by-law", "条文没有规定应当没收非法财物，或者给予其他不能当场作出的处罚", "行政处罚法第五十一条", it =>
+        new("ordered-by-law", "条文未规定应当没收非法财物，或给予其他不能当场作出的处罚", "行政处罚法第五十一条", it =>
             it
                 .Basis.GetTier()
                 .Further.Where(each => each is { Order: Ordered.Shall, If: null })
                 .SelectMany(each => each.Kinds)
                 .FirstOrDefault(kind => kind is not (PenaltyKinds.Warning or PenaltyKinds.Confiscation))
                 is { } ordered
-                ? $"这一档规定应当{ordered}，不能当场作出。请提请立案。"
+                ? $"该档规定应当{ordered}，不能当场作出。请提请立案。"
                 : null
         )
         {
@@ -213,7 +213,7 @@ internal static class SpotRules
             BasisRules.DutyOfActDay.Condition,
             "",
             it => BasisRules.DutyOfActDay.CheckNow(it.Basis) is not null,
-            "目录不能确定行为违反了当时的哪一条。请改选行为发生时的依据，或者按“其他依据”自行填写条款。"
+            "目录无法确定该行为违反的当时有效条款。请改选行为发生时的依据，或按“其他依据”自行填写条款。"
         )
         {
             Field = "basisKey",
@@ -228,7 +228,7 @@ internal static class SpotRules
         it =>
             it.UnprovenRule is null || SourcesOfLaw.IsDecree(it.Decree)
                 ? null
-                : $"法规库未收录“{it.UnprovenRule}”，无法确认它是规章。请填写公布它的部令或省、市政府令的令号；其他规范性文件不能作为处罚的依据。"
+                : $"法规库未收录“{it.UnprovenRule}”，无法确认其为规章。请填写公布该规章的部令或省、市政府令的令号；其他规范性文件不能作为处罚的依据。"
     )
     {
         Field = "basis",
@@ -255,7 +255,7 @@ internal static class SpotRules
         HigherFine.Article,
         all =>
             all.FirstOrDefault(each => each is { Sure: true, AtSamePlace: true }) is { } other
-                ? $"当事人同一地点、同一时段的该行为另有处理：{other.Said}，不能再当场罚款。如确是另一行为，请提请立案，由法制审核人员核对。"
+                ? $"当事人同一地点、同一时段的该行为另有处理：{other.Said}，不能再当场罚款。如确为另一行为，请提请立案，由法制审核人员核对。"
                 : null
     );
 
@@ -276,7 +276,7 @@ internal static class SpotRules
         var (fine, range) = (basis.GetTier().Fine, basis.Range(null)!);
         var outside = fineAmount is { } amount ? fine is null || amount < range.Min || amount > range.Max : fine is { Order: Ordered.Shall } && range.Min > 0;
         return outside || (warns && FindWarning(basis) is null)
-            ? $"{CaseText.FormatArticle(basis.PenaltyLaw)}没有规定这样的处罚（{(fine is null ? "没有罚款" : $"罚款{fine.InWords()}")}）。"
+            ? $"{CaseText.FormatArticle(basis.PenaltyLaw)}未规定该处罚（{(fine is null ? "没有罚款" : $"罚款{fine.InWords()}")}）。"
                 + "请核对；不能当场处罚的按普通程序办理（行政处罚法第五十一条）。"
             : null;
     }

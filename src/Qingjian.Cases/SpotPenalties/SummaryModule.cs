@@ -83,7 +83,7 @@ internal static class SummaryModule
                 it.RequiresAny(Permission.ExecuteDecisions)
                     .Parts<CorrectCase>((finder, x, ct) => finder.ListParts(x, ct))
                     .AfterChange(correction => correction.Get<CorrectCase>().Correct(correction))
-                    .NotCorrected("决定书已经当场交给当事人，它和当场收缴的记录不能改写。文字有误的请补正文书；其他错误请撤销决定，重新作出。")
+                    .NotCorrected("决定书已经当场交给当事人，决定书和当场收缴的记录不能改写。如文字有误，请补正文书；其他错误请撤销决定，重新作出。")
                     .WithdrawnBy("revoke")
             )
             .AddAttachments<MattersDb, SpotPenalty>(nameof(SpotPenalty.Execution), Permission.ReadCases);

@@ -23,7 +23,7 @@ internal sealed class EndByTransfer(CaseServices services, ICrimeHints hints) : 
                 "公安机关已经立案，或者受移送的机关已经接收",
                 $"{TransferLaw.PenaltyMeasures}第七十七条第五项",
                 async it => !(await it.SubProcedures()).OfType<Transfer>().Any(transfer => transfer.IsTakenOver()),
-                "公安机关立案，或者受移送的机关接收以后，才能以移送结束本案。"
+                "公安机关立案，或受移送的机关接收以后，才能以移送结束本案。"
             ),
             CaseRules.RequireNoOpenHint(hints),
         ];

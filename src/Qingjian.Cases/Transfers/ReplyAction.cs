@@ -40,8 +40,8 @@ internal sealed record Receiving(
 
 internal static class ReplyHints
 {
-    public const string On = "不填为今天",
-        ToldOn = "只在依纸质文书登记时填写，不填为今天",
+    public const string On = "不填默认为今天",
+        ToldOn = "只在依纸质文书登记时填写，不填默认为今天",
         Files = "依纸质文书登记的，须上传扫描件";
 }
 
@@ -57,7 +57,7 @@ internal abstract class ReplyAction<T, TRequest>(CaseServices services, FileStor
     protected virtual Rule<ProcedureRequest<T, TRequest>>[] ReplyRules => [];
 
     protected sealed override Rule<ProcedureWork<T>>[] Rules =>
-        OnCase(TransferGuards.Handler.When(it => !it.Caller.IsOutside) with { Condition = "由对方机关或者本案的承办人登记" });
+        OnCase(TransferGuards.Handler.When(it => !it.Caller.IsOutside) with { Condition = "由对方机关或本案的承办人登记" });
 
     protected sealed override Rule<ProcedureRequest<T, TRequest>>[] RequestRules =>
         [
@@ -73,10 +73,10 @@ internal abstract class ReplyAction<T, TRequest>(CaseServices services, FileStor
             },
             new(
                 "reply-paper",
-                "代对方机关登记的，上传了它的文书",
+                "代对方机关登记的，上传了其文书",
                 "",
                 it => !it.Caller.IsOutside && it.Request.FileIds is null or [],
-                "代对方机关登记，须上传它的文书或者回执。"
+                "代对方机关登记，须上传其文书或回执。"
             )
             {
                 Field = "fileIds",

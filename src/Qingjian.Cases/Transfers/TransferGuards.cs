@@ -7,7 +7,7 @@ internal static class TransferGuards
 {
     public static readonly Task<Refusal?> Done = Task.FromResult<Refusal?>(null);
 
-    public static readonly Rule<CaseWork> Handler = new("not-handler", "由本案的承办人办理", "", it => !it.ByHandler, "这一步由本案的承办人办理。")
+    public static readonly Rule<CaseWork> Handler = new("not-handler", "由本案的承办人办理", "", it => !it.ByHandler, "该步骤由本案的承办人办理。")
     {
         OfCaller = true,
     };

@@ -21,7 +21,7 @@ namespace Qingjian.Cases.Transfers;
 internal static class TransfersModule
 {
     private const string RepliesCorrectionNote =
-        "移送以后，依纸质文书登记的回执和答复可以更正日期、文号和内容。对方自己登记的，请它来函说明；本局的文书有误的，请在案件里补正文书。";
+        "移送以后，依纸质文书登记的回执和答复可以更正日期、文号和内容。如由对方自行登记，请其来函说明；如本局文书有误，请在案件中补正文书。";
 
     public static IServiceCollection AddTransfers(this IServiceCollection services) =>
         services
@@ -102,7 +102,7 @@ internal static class TransfersModule
                     .OnlyWhile(x => x.State == ReferralState.Proposed)
                     .Parts(CorrectReplies.ListParts)
                     .AfterChange(correction => correction.Get<CorrectReplies>().Correct(correction))
-                    .NotCorrected($"受移送机关选错的，请不批准移送后重新提请。{RepliesCorrectionNote}")
+                    .NotCorrected($"如受移送机关选错，请不批准移送后重新提请。{RepliesCorrectionNote}")
                     .WithdrawnBy("refuse")
             )
             .AddTrack(DamageStateMachine.Table)

@@ -22,7 +22,7 @@ internal sealed class PenaltySet(MattersDb db, Rulebook book) : IDataset, IPenal
     private static readonly Member Summary = new("summary", "简易程序"),
         Regular = new("ordinary", "普通程序"),
         Standing = new("yes", "有效"),
-        Fallen = new("no", "已撤销或者无效");
+        Fallen = new("no", "已撤销或无效");
 
     // Marks in the number of an imported decision that show it was made on the spot.
     private static readonly string[] SummaryMarks = ["当罚", "简罚", "现罚"];

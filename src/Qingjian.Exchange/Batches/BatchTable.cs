@@ -12,7 +12,7 @@ internal sealed class BatchTable(UpwardForm form, List<List<string>> rows)
         var rows = await db.OutgoingRows(batch).Where(row => !db.CaseSeals.Any(seal => seal.ObjectId == row.MatterId)).Select(row => row.Cells).ToListAsync(ct);
         return rows.Count == batch.Count
             ? new BatchTable(batch.Form, rows)
-            : Refusal.Of("batch-secret", "这一批里有事项后来列入了专案，不能再导出。还没有上报的，请作废后重新生成。");
+            : Refusal.Of("batch-secret", "该批次中有事项此后列入了专案，不能再导出。如尚未上报，请作废后重新生成。");
     }
 
     public byte[] ToCsv(bool byCodes)

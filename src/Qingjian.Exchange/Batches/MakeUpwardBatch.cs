@@ -19,16 +19,16 @@ internal static class MakeUpwardBatch
     )
     {
         if (await forms.FindForBatch(request.Form, ct) is not { } form)
-            return Refusal.OfField("no-form", "form", "没有这张报表，请从列表中选择。");
+            return Refusal.OfField("no-form", "form", "未找到该报表，请从列表中选择。");
         if (await db.UnsentBatches(db.Caller.DivisionCode, form.Name).Select(one => one.Number).FirstOrDefaultAsync(ct) is { } openNumber)
-            return Refusal.Of("batch-open", $"这张报表的{openNumber}还没有上报，请先上报或者作废。");
+            return Refusal.Of("batch-open", $"该报表的{openNumber}尚未上报，请先上报或作废。");
         var batch = NewEmptyBatch(form, db);
         if (await gather.AddRowsTo(batch, ct) is { } why)
             return why;
         if (batch.Count + batch.Held == 0 && gather.Waiting > 0)
-            return Refusal.Of("batch-open", $"有{gather.Waiting}条已列入其他单位尚未上报的批次，请联系其上报或者作废。");
+            return Refusal.Of("batch-open", $"有{gather.Waiting}条已列入其他单位尚未上报的批次，请联系其上报或作废。");
         if (batch.Count + batch.Held == 0)
-            return Refusal.Of("nothing-to-report", $"没有新增或者变更的{form.Subject}，不用{(form.Partner is null ? "上报" : "发送")}。");
+            return Refusal.Of("nothing-to-report", $"没有新增或变更的{form.Subject}，无需{(form.Partner is null ? "上报" : "发送")}。");
         // The number is taken last, because other requests for a number wait until the commit.
         var year = db.Today.Year;
         batch.Number = $"上报〔{year}〕{await db.NextNumber(UpwardBatchStateMachine.Type, "", year, ct)}号";

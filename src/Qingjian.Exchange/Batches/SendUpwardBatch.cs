@@ -12,7 +12,7 @@ internal class SendUpwardBatch(ExchangeDb db) : EntityAction<UpwardBatch, EmptyR
     public override Task<bool> IsOffered(UpwardBatch entity, UnitOfWork work) => Task.FromResult(entity.Form.Partner is null || this is PackUpwardBatch);
 
     public override async Task<Refusal?> Guard(UpwardBatch entity, UnitOfWork work) =>
-        await IsOffered(entity, work) ? null : Refusal.Of("batch-for-partner", "这一批发给外地的协作单位，请点“制成交换包”。");
+        await IsOffered(entity, work) ? null : Refusal.Of("batch-for-partner", "该批次的接收方为外地的协作单位，请点击“制成交换包”。");
 
     public override async Task<Refusal?> Execute(UpwardBatch entity, EmptyRequest request, UnitOfWork work)
     {

@@ -19,11 +19,11 @@ internal static class Cursors
 
     public static Refusal RefuseExpired() =>
         Refusal
-            .Of("cursor-expired", "这个游标之后的变更已有一部分不再保留。请重新导出所需的数据，再不带 after 从头读取变更。")
+            .Of("cursor-expired", "该游标之后的变更已有一部分不再保留。请重新导出所需的数据，再不带 after 从头读取变更。")
             .WithStatus(StatusCodes.Status410Gone);
 
     public static Refusal RefuseUnknown() =>
         Refusal
-            .Of("cursor-unknown", "本系统没有给出过这个游标，或者数据已从备份恢复。请重新导出所需的数据，再不带 after 从头读取变更。")
+            .Of("cursor-unknown", "本系统未给出过该游标，或数据已从备份恢复。请重新导出所需的数据，再不带 after 从头读取变更。")
             .WithStatus(StatusCodes.Status410Gone);
 }

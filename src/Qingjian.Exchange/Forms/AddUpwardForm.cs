@@ -6,11 +6,11 @@ namespace Qingjian.Exchange.Forms;
 internal static class AddUpwardForm
 {
     internal sealed record Request(
-        [FormField("报表名称", MaxLength = 60, Hint = "与本局已有报表同名的，成为它的新版本")] string Name,
+        [FormField("报表名称", MaxLength = 60, Hint = "与本局已有报表同名的，成为其新版本")] string Name,
         [FormField("上报内容")] string Subject,
         [FormField("依据", Example = "例如：省厅通知的文号、模板的版本")] string Source,
         [FormField("日期写法")] string DateFormat,
-        [FormField("报表的列", Hint = "下载一张现有报表，改好后在这里上传")] IReadOnlyList<string> FileIds,
+        [FormField("报表的列", Hint = "下载一张现有报表，修改后在此处上传")] IReadOnlyList<string> FileIds,
         [FormField("起报日期", Optional = true, Hint = "此前的检查和立案不上报")] DateOnly? Since = null
     );
 
@@ -40,7 +40,7 @@ internal static class AddUpwardForm
         var name = UserInput.Line(request.Name);
         var lastEdition = await db.OwnForms.AsNoTracking().Where(one => one.Name == name).OrderByDescending(one => one.Edition).FirstOrDefaultAsync(ct);
         if (lastEdition is null ? await IsTaken(name, senders, ct) : lastEdition.Area != db.Caller.DivisionCode || lastEdition.Form.Subject != rows.Subject)
-            return Refusal.OfField("form-name", "name", "这个名称已经用于其他单位或者其他内容的报表，请换一个名称。");
+            return Refusal.OfField("form-name", "name", "该名称已经用于其他单位或其他内容的报表，请更换名称。");
         var edition = (lastEdition?.Edition ?? 0) + 1;
         var form = new UpwardForm(name, rows.Subject, UserInput.Line(request.Source), read.KnownBy, read.Columns, request.DateFormat, request.Since, edition);
         if (form.Validate(rows) is { } refusal)

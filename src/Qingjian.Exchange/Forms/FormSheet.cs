@@ -45,7 +45,7 @@ internal static class FormSheet
         if (!SheetReader.Read(content).Try(out var table, out var why))
             return why;
         if (table.FirstOrDefault(row => IsHeadRow(row.Cells)) is not { } head)
-            return RefuseSheet($"没有找到“{Name}”和“{Field}”两列。请下载一张现有报表，在它上面修改；上级下发的空白表格请通过“添加报表”上传。");
+            return RefuseSheet($"未找到“{Name}”和“{Field}”两列。请下载一张现有报表，在其基础上修改；上级下发的空白表格请通过“添加报表”上传。");
         var (headings, titles) = (TemplateColumns(rows), head.Cells.ToList());
         var (columns, keys) = (new List<UpwardColumn>(), new List<string>());
         foreach (var line in table.Where(row => row.Number > head.Number))
@@ -59,7 +59,7 @@ internal static class FormSheet
         }
         if (columns.Count > SheetReader.MaxColumns)
             return RefuseSheet($"一张报表最多{SheetReader.MaxColumns}列，请删去多余的行。");
-        return keys is [var key] ? (columns, key) : RefuseSheet($"请在一行（只能一行）的“{Key}”填“是”：平台的回执用这一列指明是哪一条。");
+        return keys is [var key] ? (columns, key) : RefuseSheet($"请在一行（只能一行）的“{Key}”填“是”：平台的回执用该列标识记录。");
     }
 
     private static UpwardColumn ParseColumn(Cells cells)
@@ -69,7 +69,7 @@ internal static class FormSheet
             cells.AddFault(Most, "应当大于0。");
         foreach (var pair in cells.Text(Codes).Split(['；', ';', '\n'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries))
             if (pair.Split(['=', '＝'], StringSplitOptions.TrimEntries) is not [{ Length: > 0 } word, { Length: > 0 } code] || !codes.TryAdd(word, code))
-                cells.AddFault(Codes, $"“{pair}”应写成“在产=1”，每个词只写一次。");
+                cells.AddFault(Codes, $"“{pair}”应填写为“在产=1”，每个词只写一次。");
         return new(
             cells.RequireLine(Name, 60),
             cells.Optional(Code),
@@ -90,12 +90,12 @@ internal static class FormSheet
 
     private static List<TemplateColumn> TemplateColumns(IReportable rows) =>
         [
-            new(Name, "平台模板里的列名，按模板的顺序每列一行。", Required: true, Example: "单位名称", Width: 24),
+            new(Name, "平台模板中的列名，按模板的顺序每列一行。", Required: true, Example: "单位名称", Width: 24),
             new(Code, "平台的字段代码，用作CSV文件的表头；不填时用列名。", Example: "DWMC"),
-            new(Field, "由本系统的哪一项填入。和固定值都不填的，可以逐条补填。", Choices: [.. rows.Fields], Width: 20),
-            new(Text, "每一行都相同的内容。"),
-            new(Required, "平台要求必填的填“是”，缺这一项的不会报出。", Choices: Cells.YesNo, Width: 8),
-            new(Key, "平台的回执用哪一列指明是哪一条，就在那一行填“是”。", Choices: Cells.YesNo, Width: 10),
+            new(Field, "取值所用的本系统数据项。与固定值均不填时，可以逐条补填。", Choices: [.. rows.Fields], Width: 20),
+            new(Text, "各行均相同的内容。"),
+            new(Required, "平台要求必填的填“是”，缺该项的不会报出。", Choices: Cells.YesNo, Width: 8),
+            new(Key, "在平台回执用于标识记录的列所对应的行填“是”。", Choices: Cells.YesNo, Width: 10),
             new(Most, "平台允许的长度。", Example: "200", Width: 10),
             new(Pattern, "整格内容应当符合的正则表达式，可以不填。", Example: "[0-9]{6}"),
             new(Codes, "本系统的词=平台的代码，用分号隔开；不在其中的词不会报出。", Example: "在产=1；停产=2；关闭=3", Width: 40),

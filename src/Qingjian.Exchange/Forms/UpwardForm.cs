@@ -80,14 +80,14 @@ internal sealed record UpwardForm(
     /// <param name="rows">The subject of the form; null where the program has no such subject.</param>
     public Refusal? Validate(IReportable? rows)
     {
-        var faults = rows is null ? [$"没有“{Subject}”这种上报内容。"] : ListFaults([.. rows.Fields]).ToList();
+        var faults = rows is null ? [$"没有上报内容“{Subject}”。"] : ListFaults([.. rows.Fields]).ToList();
         return faults.Count == 0 ? null : Refusal.Of("form-unfit", $"报表“{Name}”有误：{string.Concat(faults.Take(5))}请改正后重新上传。");
     }
 
     private IEnumerable<string> ListFaults(HashSet<string> fields)
     {
         if (!DateFormats.Contains(DateFormat))
-            yield return "日期的写法不在可选的三种之内。";
+            yield return "日期的格式不在可选的三种之内。";
         if (!Columns.Any(column => column.Name == KnownBy && column.Field is not null))
             yield return "应当有一列是回执标识，并且取自本系统的数据。";
         foreach (var twice in Columns.GroupBy(column => column.Name).Where(same => same.Count() > 1))
@@ -95,7 +95,7 @@ internal sealed record UpwardForm(
         foreach (var column in Columns)
         {
             if (column.Field is { } field && !fields.Contains(field))
-                yield return $"“{column.Name}”取自“{field}”，{Subject}没有这一项。";
+                yield return $"“{column.Name}”取自“{field}”，{Subject}没有该项。";
             if (column is { Field: not null, Text: not null })
                 yield return $"“{column.Name}”不能既取自数据又有固定值。";
             if (!HasValidPattern(column))

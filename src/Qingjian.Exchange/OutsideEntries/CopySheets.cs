@@ -22,12 +22,12 @@ internal sealed class CopySheets(ExchangeDb db, UpwardForms forms)
     {
         // A sealed case is never reported, not even by its own team.
         if (await db.CaseSeals.AnyAsync(seal => seal.ObjectId == entry.MatterId, ct))
-            return Refusal.Of("entry-secret", "这个事项属于保密的专案，不录入外部系统。");
+            return Refusal.Of("entry-secret", "该事项属于保密的专案，不录入外部系统。");
         if (
             await forms.FindInAnyArea(entry.FormName, ct) is not { } form
             || await forms.FindReportable(form.Subject)!.Read(since: null, [entry.MatterId], ct).ToListAsync(ct) is not [var fields]
         )
-            return Refusal.Of("entry-gone", "这个事项已经撤回，或者不再属于这个系统，不用录入。已经录入的，请在对方系统里撤销。");
+            return Refusal.Of("entry-gone", "该事项已经撤回，或不再属于该系统，无需录入。如已经录入，请在对方系统中撤销。");
         if (fields.Hold is { } hold)
             return Refusal.Of("entry-held", $"该事项暂停录入。{hold}");
         var (filler, supplied) = (new FormFiller(form, includePersonal: true), await Supplement.LoadTexts(db, form.Name, [entry.MatterId], ct));

@@ -6,7 +6,7 @@ internal sealed class EnterOutside(ExchangeDb db, CopySheets sheets, FileStore f
     /// <param name="Seen">The digest of the sheet from which the person copied.</param>
     internal sealed record Request(
         long Version,
-        [FormField<OutsideEntry>(Optional = true, Hint = "对方系统不给编号的不填")] string? OutsideNumber = null,
+        [FormField<OutsideEntry>(Optional = true, Hint = "对方系统不生成编号时无需填写")] string? OutsideNumber = null,
         string? Seen = null,
         [FormField("回执截图", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
@@ -18,7 +18,7 @@ internal sealed class EnterOutside(ExchangeDb db, CopySheets sheets, FileStore f
         if (!(await sheets.LoadSheet(entity, work.Cancellation)).Try(out var sheet, out var why))
             return why;
         if (request.Seen is not null && request.Seen != sheet.Digest)
-            return Refusal.Of("sheet-changed", "这个事项刚刚有了改动。请核对标出的栏目，在对方系统里改好后再登记。");
+            return Refusal.Of("sheet-changed", "该事项刚有改动。请核对标出的栏目，在对方系统中修改后再登记。");
         if (await files.CheckFileIds(request.FileIds, work.Cancellation) is { } missingFile)
             return missingFile;
         var number = UserInput.Optional(UserInput.ToHalfWidth(request.OutsideNumber ?? "")) ?? entity.OutsideNumber;
@@ -44,7 +44,7 @@ internal sealed class RenumberOutside(ExchangeDb db) : EntityAction<OutsideEntry
     {
         var number = UserInput.Optional(UserInput.ToHalfWidth(request.OutsideNumber ?? ""));
         if (number == entity.OutsideNumber)
-            return Refusal.OfField("outside-number-same", "outsideNumber", "编号没有改动。");
+            return Refusal.OfField("outside-number-same", "outsideNumber", "编号未作修改。");
         if (await CheckNumberUnused(db, entity, number, work.Cancellation) is { } duplicate)
             return duplicate;
         work.AddHistory($"对方编号由“{entity.OutsideNumber ?? "未填"}”改为“{number ?? "未填"}”");
@@ -60,7 +60,7 @@ internal sealed class RenumberOutside(ExchangeDb db) : EntityAction<OutsideEntry
             .Select(other => other.Title)
             .FirstOrDefaultAsync(ct)
             is { } otherTitle
-            ? Refusal.OfField("outside-number-used", "outsideNumber", $"这个编号已经登记给{otherTitle}，请核对。")
+            ? Refusal.OfField("outside-number-used", "outsideNumber", $"该编号已经登记给{otherTitle}，请核对。")
             : null;
 }
 

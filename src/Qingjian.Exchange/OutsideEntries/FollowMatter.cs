@@ -22,7 +22,7 @@ internal sealed class FollowMatter : EntityAction<OutsideEntry, FollowMatter.Tar
         public string? DescribeChange(OutsideEntry entry) =>
             (entry.State, State) switch
             {
-                (not Lapsed, Lapsed) => "不再需要录入：事项已撤回、暂停报送、转为专案，或者设定已改变",
+                (not Lapsed, Lapsed) => "不再需要录入：事项已撤回、暂停报送、转为专案，或设定已改变",
                 (_, Changed) when entry.State != Changed || Changes != entry.Changes => $"录入后有改动：{Changes}",
                 (not Entered, Entered) => "内容与已录入的一致",
                 (not Waiting, Waiting) => "重新列入待录",

@@ -47,14 +47,14 @@ internal static class ListOutsideEntries
         },
         Tabs = new Tabs<OutsideEntry, OutsideEntryState>(one => one.State)
         {
-            { "open", "还要录", one => one.State == OutsideEntryState.Waiting || one.State == OutsideEntryState.Changed },
+            { "open", "待录入", one => one.State == OutsideEntryState.Waiting || one.State == OutsideEntryState.Changed },
         },
         ["title"] = new("事项", 24),
         ["party"] = new("对象", 28) { EmptyText = "无" },
         ["formName"] = new("系统", 30),
         ["dueAt"] = new("期限") { IsRunning = row => row.State is OutsideEntryState.Waiting or OutsideEntryState.Changed },
         ["state"] = new("状态"),
-        ["persons"] = new("谁来录", 14) { EmptyText = "负责上报的人员" },
+        ["persons"] = new("录入人", 14) { EmptyText = "负责上报的人员" },
         ["changes"] = new("有改动的栏目", 24) { EmptyText = "无" },
         ["outsideNumber"] = new("对方编号", 22) { EmptyText = "未登记" },
         ["enteredBy"] = new("录入人", 10) { EmptyText = "未录入", Hidden = true },

@@ -38,7 +38,7 @@ internal sealed class OutsideEntry : IStateful<OutsideEntryState>
     )
         .UserAction<EnterOutside, EnterOutside.Request>("enter", "登记已录入", Permission.MendReturns, From(Waiting, Changed).To(Entered))
         .UserAction<RenumberOutside, RenumberOutside.Request>("renumber", "更正对方编号", Permission.MendReturns, From(Entered, Changed))
-        .OneAtATime("每个事项有自己的编号，请逐个更正。")
+        .OneAtATime("各事项的编号不同，请逐个更正。")
         .UserAction<ReasonRequest>("waive", "不录入", Permission.ReportUpward, From(Waiting).To(Waived))
         .UserAction<ReopenOutside, ReasonRequest>("reopen", "重新列入待录", Permission.MendReturns, From(Entered, Changed, Waived).To(Waiting))
         .SystemAction<EnterByBatch, EnterByBatch.Sent>("upload", "随表格上传", From(Waiting, Changed).To(Entered))
@@ -70,7 +70,7 @@ internal sealed class OutsideEntry : IStateful<OutsideEntryState>
     public DateOnly RunsFrom { get; set; }
     public DateTimeOffset DueAt { get; set; }
 
-    [FormField("对方系统给的编号", MaxLength = 100, Optional = true)]
+    [FormField("对方系统生成的编号", MaxLength = 100, Optional = true)]
     public string? OutsideNumber { get; set; }
 
     /// <summary>What the other system was given, by heading; null until then.</summary>
@@ -95,7 +95,7 @@ internal sealed class OutsideEntry : IStateful<OutsideEntryState>
     public Refusal? CheckMayEnter(Caller caller) =>
         caller.IsAmong(NameList.Split(People)) || Matter.CheckMayCorrect(caller) is null
             ? null
-            : Refusal.OfCaller("not-mender", "这一条由它的承办人员、指定的录入人员或者负责上报的人员录入。");
+            : Refusal.OfCaller("not-mender", "该记录由其承办人员、指定的录入人员或负责上报的人员录入。");
 
     /// <summary>The headings whose cells differ from what the other system has. A column that the form has gained since is no change.</summary>
     public List<string> ListChangedHeadings(Dictionary<string, string> currentCells) =>
@@ -104,7 +104,7 @@ internal sealed class OutsideEntry : IStateful<OutsideEntryState>
     public InboxSummary DescribeForInbox() =>
         new(Type, "外部系统录入", Title, FormName, State.InChinese(), $"/outside-entries/{Id}", [.. InboxEntries()])
         {
-            Matter = State == Changed ? $"{FormName}里要改：{Changes}" : $"录入{FormName}",
+            Matter = State == Changed ? $"{FormName}中需修改：{Changes}" : $"录入{FormName}",
             Alike = FormName,
         };
 

@@ -33,7 +33,7 @@ internal static class ReadCopySheet
 
     internal sealed record SupplyRequest(
         [FormField("补填项目")] string Heading,
-        [FormField("内容", Optional = true, MaxLength = 2000, Hint = "填错的可以再改，清空后保存即为撤回")] string? Text = null
+        [FormField("内容", Optional = true, MaxLength = 2000, Hint = "如填写有误，可以修改，清空后保存即为撤回")] string? Text = null
     );
 
     public static Task<Outcome<View>> Handle(string id, ExchangeDb db, CopySheets sheets, CancellationToken ct) =>
@@ -70,7 +70,7 @@ internal static class ReadCopySheet
             async (entry, sheet) =>
             {
                 if (!sheet.Cells.TryGetValue(request.Heading, out var text))
-                    return Refusal.OfField("no-heading", "heading", "对方系统没有这个栏目，请刷新页面。");
+                    return Refusal.OfField("no-heading", "heading", "对方系统没有该栏目，请刷新页面。");
                 await auditTrail.Record(
                     new AuditRecord("outside-entry.copy", OutsideEntry.Type, id, $"为“{entry.FormName}”复制{entry.Title}的{request.Heading}"),
                     ct

@@ -6,11 +6,11 @@ namespace Qingjian.Exchange.OutsideEntries;
 internal static class SetOutsideSystem
 {
     internal sealed record Request(
-        [FormField("系统", Hint = "没有合适的，先在“上报报表”添加它的栏目")] string Form,
-        [FormField("从哪一天起算")] string DayField,
-        [FormField("几个工作日内录入", Min = 0, Max = 60, Hint = "按上级的要求填写")] int WorkingDays,
+        [FormField("系统", Hint = "如无合适的选项，请先在“上报报表”中添加栏目")] string Form,
+        [FormField("起算日期")] string DayField,
+        [FormField("录入时限（工作日）", Min = 0, Max = 60, Hint = "按上级的要求填写")] int WorkingDays,
         [FormField("起录日期", Hint = "此前的事项不列入")] DateOnly Since,
-        [FormField("由专人录入", Optional = true, Picker = Picker.ColleagueId, Hint = "不填的，由各事项的承办人员录入")] string? PersonId = null,
+        [FormField("由专人录入", Optional = true, Picker = Picker.ColleagueId, Hint = "不填时，由各事项的承办人员录入")] string? PersonId = null,
         [FormField("对方系统可以上传表格")] bool TakesFile = false,
         [FormField("停用")] bool Stopped = false
     );
@@ -45,7 +45,7 @@ internal static class SetOutsideSystem
     )
     {
         if ((await ListOffers(forms, ct)).Find(offer => offer.Form == request.Form) is not { } form)
-            return Refusal.OfField("no-form", "form", "没有这个系统的栏目，请从列表中选择。");
+            return Refusal.OfField("no-form", "form", "未找到该系统的栏目，请从列表中选择。");
         if (!form.Days.Contains(request.DayField))
             return Refusal.OfField("system-day", "dayField", $"请选择其中一项：{string.Join('、', form.Days)}。");
         var area = db.Caller.DivisionCode;

@@ -12,7 +12,7 @@ internal sealed class DatasetTable(IDataset dataset, ISources sources, IDivision
             dataset.Model.Key,
             dataset.Model.Title,
             "业务数据",
-            "统计所用的明细：自助分析里的每个数字，都可以由这些行重新算出。",
+            "统计所用的明细：自助分析中的每个数字，均可由这些行重新计算。",
             dataset.Model.DayWord,
             IsSeries: false,
             IDataset.MaxRows
@@ -25,7 +25,7 @@ internal sealed class DatasetTable(IDataset dataset, ISources sources, IDivision
     {
         var rows = await dataset.Read(slice, ct);
         if (rows.Count > IDataset.MaxRows)
-            return Refusal.Of("package-too-many", $"“{dataset.Model.Title}”在这个范围内超过 {IDataset.MaxRows / 10_000} 万行，请缩短时间或者选一个地区。");
+            return Refusal.Of("package-too-many", $"“{dataset.Model.Title}”在该范围内超过 {IDataset.MaxRows / 10_000} 万行，请缩短时间或选一个地区。");
         var enterprises = new Dictionary<string, SourceEnterprise>();
         foreach (var ids in rows.Select(row => row.EnterpriseId).OfType<string>().Distinct().Chunk(2_000))
         foreach (var (id, enterprise) in await sources.LoadEnterprises(ids, ct))
@@ -40,7 +40,7 @@ internal sealed class DatasetTable(IDataset dataset, ISources sources, IDivision
     {
         var (model, columns) = (dataset.Model, new PackageColumns<Line>());
         columns.Add("title", "名称", line => line.Row.Title);
-        columns.Add("path", "页面地址", line => line.Row.Path, description: "它在本系统里的页面");
+        columns.Add("path", "页面地址", line => line.Row.Path, description: "在本系统中的页面");
         columns.Add("division", "行政区划代码", line => line.Row.Division);
         columns.Add("division_name", "地区", line => divisions.NameOf(line.Row.Division));
         if (model.DayWord is { } word)
@@ -52,10 +52,10 @@ internal sealed class DatasetTable(IDataset dataset, ISources sources, IDivision
             columns.Add("industry", "行业小类", line => line.Enterprise?.Industry, description: "GB/T 4754-2017 的代码");
         }
         if (model.OfOfficers)
-            columns.Add("officers", "执法人员", line => string.Join('|', line.Row.Officers.Select(one => one.Name)), description: "几个人之间用 | 分开");
+            columns.Add("officers", "执法人员", line => string.Join('|', line.Row.Officers.Select(one => one.Name)), description: "多人之间用 | 分开");
         foreach (var dimension in model.Dimensions)
         {
-            var note = dimension.Several ? "几项之间用 | 分开" : "";
+            var note = dimension.Several ? "多项之间用 | 分开" : "";
             columns.Add(
                 $"by_{dimension.Key}",
                 $"{dimension.Title}代码",

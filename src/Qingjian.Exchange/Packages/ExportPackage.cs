@@ -55,7 +55,7 @@ internal static class ExportPackage
     private static Refusal? ValidateDays(ListQuery slice, PackageHead head) =>
         head.IsSeries && (slice.From is null || slice.To is null) ? Refusal.OfField("package-days", "from", "请选择开始日期和结束日期。")
         : slice.From > slice.To ? Refusal.OfField("package-days", "from", "开始日期晚于结束日期，请改正。")
-        : slice.From?.Year is < 1900 or > 2100 || slice.To?.Year is < 1900 or > 2100 ? Refusal.OfField("package-days", "from", "年份不对，请核对日期。")
+        : slice.From?.Year is < 1900 or > 2100 || slice.To?.Year is < 1900 or > 2100 ? Refusal.OfField("package-days", "from", "年份不正确，请核对日期。")
         : null;
 
     // Another area is refused, because its hidden rows would look like an absence of data.

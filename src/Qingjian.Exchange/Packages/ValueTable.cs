@@ -47,7 +47,7 @@ internal sealed class ValueTable(bool ofOutlets, Cadence cadence, Places places,
         if (expectedRows > MaxRows)
             return Refusal.Of(
                 "package-too-many",
-                $"这个范围应有约 {expectedRows / 10_000:0} 万行，一次最多 {MaxRows / 10_000} 万行，请缩短时间，或者限定地区、地点、因子。"
+                $"该范围应有约 {expectedRows / 10_000:0} 万行，一次最多 {MaxRows / 10_000} 万行，请缩短时间，或限定地区、地点、因子。"
             );
         return StreamRows(chosen, choice, days, ct);
     }
@@ -109,16 +109,16 @@ internal sealed class ValueTable(bool ofOutlets, Cadence cadence, Places places,
         columns.Add("converted", "折算值", line => line.Measured.Sent!.Converted, ColumnType.Number, "数采仪按基准含氧量折算的平均值，只有废气有");
         columns.Add("min", "最小值", line => line.Measured.Sent!.Min, ColumnType.Number);
         columns.Add("max", "最大值", line => line.Measured.Sent!.Max, ColumnType.Number);
-        columns.Add("total", "累计值", line => line.Measured.Sent!.Total, ColumnType.Number, "时段内的排放量或者流量，用 HJ 212 为它规定的单位");
+        columns.Add("total", "累计值", line => line.Measured.Sent!.Total, ColumnType.Number, "时段内的排放量或流量，用 HJ 212 规定的单位");
         columns.Add(
             "flag",
             "数据标记",
             line => line.Measured.Sent!.Flag.ToString(),
-            description: "N 正常，F 停运，M 维护，S 手工输入，D 故障，C 校准，T 超测量上限，B 通讯异常，其他为含义不明；别的标记已按含义归入这几种"
+            description: "N 正常，F 停运，M 维护，S 手工输入，D 故障，C 校准，T 超测量上限，B 通讯异常，其他为含义不明；其他标记已按含义归入这几种"
         );
         columns.Add("suspect", "存疑", line => line.Measured.Sent!.Suspect, ColumnType.Boolean, "超出了物理上可能的范围");
         columns.Add("late", "补传", line => line.Measured.Sent!.Late, ColumnType.Boolean);
-        columns.Add("revision", "修订次数", line => line.Measured.Revision, ColumnType.Integer, "这个时段的数值被重传改动过几次", "次");
+        columns.Add("revision", "修订次数", line => line.Measured.Revision, ColumnType.Integer, "该时段的数值的重传修改次数", "次");
         columns.Add("received_at", "到达时间", line => line.Measured.Sent!.ReceivedAt, ColumnType.Datetime, "带时区；导入的是导入时间");
         columns.Add("imported", "导入", line => line.Measured.Sent!.Imported, ColumnType.Boolean, "来自导入的文件，不是数采仪上传");
         columns.Add("flag_text", "标记原文", line => line.Measured.Sent!.FlagText, description: "数采仪上传的标记，如 HJ 212-2025 的 Td、St");

@@ -17,7 +17,7 @@ internal static class HandOutParcel
     )
     {
         if (batch is not { Manifest: { } manifest, ManifestSha256: { } digest })
-            return Refusal.Of("not-packed", "这一批没有制成交换包。");
+            return Refusal.Of("not-packed", "该批次尚未制成交换包。");
         if (
             !(await BatchTable.Load(batch, db, ct)).Try(out var table, out var why)
             || !(await attestations.Attest(new(UpwardBatchStateMachine.Type, batch.Id), digest, ct)).Try(out var attestation, out why)

@@ -8,14 +8,14 @@ internal static class KnowSender
     internal sealed record Request(
         [FormField("单位名称", MaxLength = 100)] string Name,
         [FormField("区划代码", MaxLength = 12, Hint = "显示在对方的“交换包”页面上", Example = "例如：611002")] string Area,
-        [FormField("公钥", MaxLength = 4000, Hint = "请通过公文等其他途径取得，不要用随交换包带来的")] string Keys
+        [FormField("公钥", MaxLength = 4000, Hint = "请通过公文等其他途径取得，请勿使用随交换包提供的公钥")] string Keys
     );
 
     /// <summary>登记协作单位: registers a bureau of another city or province as a sender.</summary>
     internal sealed record PartnerRequest(
-        [FormField("单位名称", MaxLength = 100, Picker = Picker.Unit, Hint = "移送线索时选这个单位")] string Name,
+        [FormField("单位名称", MaxLength = 100, Picker = Picker.Unit, Hint = "移送线索时选该单位")] string Name,
         [FormField("区划代码", MaxLength = 12, Hint = "显示在对方的“交换包”页面上", Example = "例如：510100")] string Area,
-        [FormField("公钥", MaxLength = 4000, Hint = "请通过公文等其他途径取得，不要用随交换包带来的")] string Keys
+        [FormField("公钥", MaxLength = 4000, Hint = "请通过公文等其他途径取得，请勿使用随交换包提供的公钥")] string Keys
     );
 
     internal sealed record Sender(string Id, string Area, string Name, string Keys, DateTimeOffset KnownAt)
@@ -52,7 +52,7 @@ internal static class KnowSender
     {
         var area = UserInput.ToHalfWidth(request.Area);
         if (divisions.Find(area) is null || !area.StartsWith(db.Caller.Division, StringComparison.Ordinal))
-            return Refusal.OfField("sender-area", "area", "请填写管辖范围内的区划代码。外地的单位，请点“登记协作单位”。");
+            return Refusal.OfField("sender-area", "area", "请填写管辖范围内的区划代码。外地的单位，请点击“登记协作单位”。");
         return await SaveSender(area, UserInput.Line(request.Name), request.Keys, db, ct);
     }
 
@@ -60,11 +60,11 @@ internal static class KnowSender
     {
         var (area, name) = (UserInput.ToHalfWidth(request.Area), UserInput.Line(request.Name));
         if (area.Length != 6 || !area.All(char.IsAsciiDigit) || area.StartsWith(db.Caller.Division, StringComparison.Ordinal))
-            return Refusal.OfField("sender-area", "area", "请填写对方的6位区划代码；它不在本局的管辖范围内。");
+            return Refusal.OfField("sender-area", "area", "请填写对方的6位区划代码，该区划不应在本局的管辖范围内。");
         if (Attestations.FilterUsableKeys(request.Keys) is { Length: > 0 } keys && keys == attestations.Keys)
-            return Refusal.OfField("sender-keys", "keys", "这是本系统自己的公钥，请填写对方的。同一系统里的单位之间直接移送，不用交换包。");
+            return Refusal.OfField("sender-keys", "keys", "所填为本系统的公钥，请填写对方的公钥。同一系统中的单位之间直接移送，无需交换包。");
         if (await CallersSenders(db).AnyAsync(one => one.Name == name && one.SenderDivision != area, ct))
-            return Refusal.OfField("sender-name", "name", "这个单位已经用另一个区划代码登记过。代码填错的，请先移除那一条。");
+            return Refusal.OfField("sender-name", "name", "该单位已经用另一个区划代码登记过。如代码有误，请先移除原记录。");
         return await SaveSender(area, name, request.Keys, db, ct);
     }
 
@@ -72,7 +72,7 @@ internal static class KnowSender
     {
         var keys = Attestations.FilterUsableKeys(typedKeys);
         if (keys.Length == 0)
-            return Refusal.OfField("sender-keys", "keys", "这不是完整的公钥。请照对方“交换包”页面上显示的整行复制。");
+            return Refusal.OfField("sender-keys", "keys", "公钥不完整。请完整复制对方“交换包”页面上显示的整行内容。");
         var sender = await CallersSenders(db).SingleOrDefaultAsync(one => one.SenderDivision == area, ct);
         if (sender is null)
             db.Add(

@@ -58,11 +58,11 @@ internal sealed class ParcelRows(FileStore files, IEnumerable<IImportKind> kinds
             var checkedRow = check is null ? null : await check(new(row.Number, [.. columns.Select(column => row.Cell(headings.IndexOf(column.Title)))]));
             var refusalReason =
                 parcel.Subject != SourcesSubject ? null
-                : !isImportable ? "这张报表不能导入，请改用“污染源档案（报上级的本系统）”。"
+                : !isImportable ? "该报表不能导入，请改用“污染源档案（报上级的本系统）”。"
                 : !row.Cell(headings.IndexOf(DivisionHeading)).StartsWith(DivisionScope.Prefix(parcel.SenderDivision), StringComparison.Ordinal)
                     ? "不在发送方的辖区内。"
                 : checkedRow!.Changes?.Any(change => columns[change.Column].Title == DivisionHeading) == true
-                    ? "上级登记的同一企业在另一个区划。确实迁移的，请上级手工更改后再报。"
+                    ? "上级登记的同一企业在另一个区划。如确实迁移，请上级手工更改后再报。"
                 : null;
             var state =
                 refusalReason is not null || checkedRow is { IsGood: false } ? ParcelRowState.Refused

@@ -84,7 +84,7 @@ internal sealed record ParcelZip(byte[] ManifestBytes, byte[] Rows, Attestation 
         catch (Exception fault) when (fault is InvalidDataException or JsonException or IOException or NotSupportedException or ArgumentException)
         { /* said below */
         }
-        return Refusal.Of("parcel-unreadable", "这个文件不是完整的交换包，或者出自更新的版本。请发送方重新下载，不要解压，原样拷贝。");
+        return Refusal.Of("parcel-unreadable", "该文件不是完整的交换包，或出自更新的版本。请发送方重新下载，请勿解压，原样拷贝。");
     }
 
     private static byte[] ReadEntry(ZipArchive zip, string name)

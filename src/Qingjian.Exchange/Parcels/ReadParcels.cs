@@ -56,7 +56,7 @@ internal static class ReadParcels
             return why;
         // Later parcels may have changed the same sources since.
         if (table.Imports && parcel.State == ParcelState.Finished)
-            return Refusal.Of("parcel-finished", "这个交换包已经办结，不能再导入。请让发送方把要更改的污染源再报一次。");
+            return Refusal.Of("parcel-finished", "该交换包已经办结，不能再导入。请发送方重新报送需更改的污染源。");
         var rows = table.Imports ? table.Rows.FindAll(row => row.State == ParcelRowState.Waiting) : table.Rows;
         await auditTrail.Record(new AuditRecord("parcel.export", "parcel", id, $"取出交换包的表格 {rows.Count} 条"), ct);
         using var file = new MemoryStream();
@@ -79,7 +79,7 @@ internal static class ReadParcels
             return why;
         var (settled, keyColumn) = (table.Rows.FindAll(row => row.State != ParcelRowState.Waiting), table.Headings.IndexOf(table.Manifest.KnownBy));
         if (settled.Count == 0)
-            return Refusal.Of("parcel-waiting", "这个交换包还没有导入，请导入后再出回执。");
+            return Refusal.Of("parcel-waiting", "该交换包尚未导入，请导入后再出回执。");
         await auditTrail.Record(new AuditRecord("parcel.export", "parcel", id, $"出具交换包的回执 {settled.Count} 条"), ct);
         SheetColumn<ParcelRow>[] columns =
         [

@@ -10,7 +10,7 @@ namespace Qingjian.Exchange.Parcels;
 internal static class ReceiveParcel
 {
     internal sealed record Request(
-        [FormField("交换包", Hint = "对方系统制成的压缩文件，不要解压", MaxBytes = ParcelZip.MaxBytes)] IReadOnlyList<string> FileIds
+        [FormField("交换包", Hint = "对方系统制成的压缩文件，请勿解压", MaxBytes = ParcelZip.MaxBytes)] IReadOnlyList<string> FileIds
     );
 
     internal sealed record Received(string Id);
@@ -27,7 +27,7 @@ internal static class ReceiveParcel
     )
     {
         if (await files.Find(request.FileIds, ct) is not [{ Size: <= ParcelZip.MaxBytes } file])
-            return Refusal.OfField("no-file", "fileIds", "请上传一个交换包；有几个的，按序号逐个接收。");
+            return Refusal.OfField("no-file", "fileIds", "请上传一个交换包；如有多个，请按序号逐个接收。");
         if (!(await VerifyParcel(file, files, db, ct)).Try(out var verified, out var why) || !(await Unpack(verified, files, ct)).Try(out var rows, out why))
         {
             await auditTrail.RecordRefusal(new AuditRecord("parcel.receive", "file", file.Id, $"接收交换包 {file.Name}"), why.Message, ct);
@@ -78,14 +78,14 @@ internal static class ReceiveParcel
         var ((zip, manifest), division) = (opened, db.Caller.DivisionCode);
         var senders = await db.Senders.AsNoTracking().Where(one => one.Division == division).ToListAsync(ct);
         if (senders.Find(one => one.SenderDivision == manifest.Sender) is not { } sender)
-            return Refusal.Of("parcel-sender", "这个交换包的发送方没有登记。请先通过其他途径取得对方的公钥，登记发送方或者协作单位。");
+            return Refusal.Of("parcel-sender", "该交换包的发送方未登记。请先通过其他途径取得对方的公钥，登记发送方或协作单位。");
         var attested = Attestations.Check(zip.Attestation, sender.PublicKeys, UpwardBatchStateMachine.Type, zip.ManifestBytes);
         if (attested == Attested.ByOtherKey)
-            return Refusal.Of("parcel-key", $"这个交换包不是用{sender.Name}登记的密钥签名的。请向对方核实；对方换过密钥的，重新登记公钥。");
+            return Refusal.Of("parcel-key", $"该交换包不是用{sender.Name}登记的密钥签名的。请向对方核实；如对方已更换密钥，请重新登记公钥。");
         if (attested != Attested.Proved || !manifest.Files.Zip(zip.Attached.Prepend(zip.Rows)).All(file => file.First.Matches(file.Second)))
-            return Refusal.Of("parcel-altered", $"这个交换包在制成以后被改动过，不能接收。请{sender.Name}重新下载。");
+            return Refusal.Of("parcel-altered", $"该交换包在制成以后被改动过，不能接收。请{sender.Name}重新下载。");
         if (manifest.To != (sender.AsPartner() is null ? null : division))
-            return Refusal.Of("parcel-for-other", $"这个交换包不是发给本局的。请{sender.Name}核对它登记的本局区划代码，应当是{division}。");
+            return Refusal.Of("parcel-for-other", $"该交换包不是发给本局的。请{sender.Name}核对其登记的本局区划代码，应当是{division}。");
         var parcel = new Parcel
         {
             Id = NewId.Make(),
@@ -116,14 +116,14 @@ internal static class ReceiveParcel
             .Select(one => one.Sha256)
             .ToListAsync(ct);
         if (receivedDigests.Contains(parcel.Sha256))
-            return Refusal.Of("parcel-twice", $"第{parcel.Number}号交换包已经收过，不用再接收。");
+            return Refusal.Of("parcel-twice", $"第{parcel.Number}号交换包已经接收，无需再接收。");
         if (parcel.Number > receivedDigests.Count + 1)
             return Refusal.Of(
                 "parcel-gap",
-                $"这是第{parcel.Number}号交换包，第{receivedDigests.Count + 1}号还没有收到。请先接收在先的；丢失的，请对方重新下载。"
+                $"这是第{parcel.Number}号交换包，第{receivedDigests.Count + 1}号尚未收到。请先接收在先的；如丢失，请对方重新下载。"
             );
         return parcel.Number == receivedDigests.Count + 1 && previous == receivedDigests.LastOrDefault()
             ? null
-            : Refusal.Of("parcel-fork", $"第{parcel.Number}号交换包与已经收到的接不上，对方可能恢复过备份。请对方以新的名称添加报表，从第1号重新发送。");
+            : Refusal.Of("parcel-fork", $"第{parcel.Number}号交换包与已接收的交换包不连续，对方可能恢复过备份。请对方以新的名称添加报表，从第1号重新发送。");
     }
 }

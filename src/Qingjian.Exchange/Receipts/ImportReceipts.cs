@@ -27,9 +27,9 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
         var forms = (await ListForms(ct)).ConvertAll(each => each.Form);
         TemplateColumn[] fixedColumns =
         [
-            new(Form, "是哪张报表的回执。", Required: true, Choices: [.. forms.Select(form => form.Name)], Width: 30),
-            new(Batch, "本系统的批次号；不填为这一条最近上报的一批。", Example: "上报〔2026〕1号", Width: 20),
-            new(Result, "接收或者退回；不填的，写有原因就是退回。", Choices: [Accepted, Refused], Width: 10)
+            new(Form, "回执对应的报表。", Required: true, Choices: [.. forms.Select(form => form.Name)], Width: 30),
+            new(Batch, "本系统的批次号；不填默认为该条最近上报的一批。", Example: "上报〔2026〕1号", Width: 20),
+            new(Result, "接收或退回；不填时，写有原因的视为退回。", Choices: [Accepted, Refused], Width: 10)
             {
                 Also = ["处理结果", "校验结果", "审核结果", "上报结果", "导入结果", "入库状态", "是否成功", "是否通过", "是否入库", "是否退回"],
             },
@@ -40,7 +40,7 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
         ];
         var keys = forms
             .GroupBy(form => form.KeyName)
-            .Select(same => new TemplateColumn(same.Key, $"{string.Join('、', same.Select(form => form.Name))}用它指明是哪一条。", Width: 24)
+            .Select(same => new TemplateColumn(same.Key, $"{string.Join('、', same.Select(form => form.Name))}据此标识记录。", Width: 24)
             {
                 Also = [.. same.Select(form => form.KeyCode).OfType<string>()],
             });
@@ -72,12 +72,12 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
             if (returned.GetValueOrDefault(sentRow.Id) is { } knownReasons && (reason is null || knownReasons.Contains(reason)))
             {
                 if (reason is null)
-                    cells.Note(Result, "这一条已经登记为退回，不再改动。");
+                    cells.Note(Result, "该条已经登记为退回，不再改动。");
                 return ToUnchangedRow(cells);
             }
             cells.ReportStored(Result, reason is null ? Accepted : Refused);
             cells.ReportMatch(title, sentRow.Key);
-            cells.ReportFilled(Batch, sentRow.Batch, "没有填写，取这一条最近上报的一批。");
+            cells.ReportFilled(Batch, sentRow.Batch, "未填写，取该条最近上报的一批。");
             if (reason is not null && SaysRefused(cells))
                 cells.Note(Reason, $"退回给“{sentRow.Matter.Title}”（{sentRow.Batch}）。");
             cells.Effect = reason is null ? null : "退回承办人的待办";
@@ -108,12 +108,12 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
         if (AcceptancePattern().IsMatch(result.Length > 0 ? result : reason))
             return null;
         if (result.Length == 0 && reason.Length == 0)
-            cells.AddFault(Result, "这一行没有结果，也没有原因。平台已经接收的，请填“接收”。");
+            cells.AddFault(Result, "该行没有结果，也没有原因。如平台已经接收，请填写“接收”。");
         else if (result.Length > 0 && !IsRefusalText(result))
-            cells.AddFault(Result, $"看不出“{result}”是接收还是退回，请改填“接收”或者“退回”。");
+            cells.AddFault(Result, $"无法判断“{result}”是接收还是退回，请改填“接收”或“退回”。");
         else if (result.Length == 0 && PendingPattern().IsMatch(reason))
-            cells.AddFault(Result, $"看不出“{reason}”是接收还是退回，请填写结果；平台还没有结论的，请删去这一行。");
-        return reason.Length > 0 ? reason : "平台没有说明原因";
+            cells.AddFault(Result, $"无法判断“{reason}”是接收还是退回，请填写结果；如平台尚无结论，请删去该行。");
+        return reason.Length > 0 ? reason : "平台未说明原因";
     }
 
     private static bool SaysRefused(Cells cells) =>
@@ -126,11 +126,11 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
         if (sentRow is null)
             cells.AddFault(
                 title,
-                cells.Text(title) is { Length: > 0 } key ? $"已登记上报的批次里没有“{key}”。请核对报表和批次；还没有登记上报的，请先登记。" : $"请填写{title}。"
+                cells.Text(title) is { Length: > 0 } key ? $"已登记上报的批次中没有“{key}”。请核对报表和批次；如尚未登记上报，请先登记。" : $"请填写{title}。"
             );
         else if (rows.FindLast(one => one.Matter.Id == sentRow.Matter.Id) is { } last && last.Id != sentRow.Id)
         {
-            cells.Note(title, $"这一条此后又随{last.Batch}上报，这份回执对它不再适用。");
+            cells.Note(title, $"该条此后又随{last.Batch}上报，该回执对其不再适用。");
             return null;
         }
         return sentRow;

@@ -42,7 +42,7 @@ internal sealed class UndoReturnedRows : UndoRule
     public override Task KeepNeededRecords(IReadOnlyList<ImportedRecord> records, CancellationToken ct)
     {
         foreach (var record in records.Where(each => each.As<ReturnedRow>().State != ReturnedRowState.Open))
-            record.KeepBecause("退回以后已经更正、再报，或者决定不再上报。");
+            record.KeepBecause("退回以后已经更正、再报，或决定不再上报。");
         return Task.CompletedTask;
     }
 }

@@ -72,5 +72,5 @@ internal static class ReturnedRowStateMachine
         (caller.May(Permission.ReportUpward) && matter.Mends != Permission.Publish)
         || (caller.May(matter.Mends) && (matter.People.Count == 0 || caller.IsAmong(matter.People)))
             ? null
-            : Refusal.Of("not-mender", "这一条由它的承办人员或者负责上报的人员更正。");
+            : Refusal.Of("not-mender", "该记录由其承办人员或负责上报的人员更正。");
 }

@@ -68,7 +68,7 @@ internal static class ServeRequest
         return resource switch
         {
             { One: null, Rest: [] or ["$ref"] } => Json(await presenter.PresentCollection(address, resource.Among, query, references: resource.Rest.Count > 0)),
-            { One: null } => throw UnansweredException.BadRequest($"{resource.Set.Name} 是集合，要先在括号里写明是哪一个"),
+            { One: null } => throw UnansweredException.BadRequest($"{resource.Set.Name} 是集合，要先在括号中写明是哪一个"),
             { One: { } entity, Rest: [] } => Json(await presenter.PresentEntity(entity, query)),
             { One: { } entity, Rest: ["$ref"] } => Json(presenter.PresentReference(resource.Set, entity)),
             { Rest: [_, .., "$value"] } => resource.ValueAt(resource.Rest[..^1]) switch

@@ -37,7 +37,7 @@ internal sealed class FormBook
         static string GetLinkId(XElement sheet) => sheet.Attributes().FirstOrDefault(each => each.Name.LocalName == "id")?.Value ?? "";
     }
 
-    public static Refusal TooLarge => Refusal.Of("form-too-large", $"文件超过{MaxBytes >> 20} MB，或解开后过大。请删去图片和用不到的工作表后重新上传。");
+    public static Refusal TooLarge => Refusal.Of("form-too-large", $"文件超过{MaxBytes >> 20} MB，或解压后过大。请删去图片和不需要的工作表后重新上传。");
 
     public BookPackage Package { get; }
     public IReadOnlyList<BookSheet> Sheets { get; }
@@ -53,12 +53,12 @@ internal sealed class FormBook
             if (SheetKind.CheckIsTable(content) is { } otherKind)
                 return otherKind;
             if (!SheetKind.IsZip(content))
-                return RefuseFormat("这个文件是xls、et、csv等格式，或设有打开密码，无法原样填回。");
+                return RefuseFormat("该文件是xls、et、csv等格式，或设有打开密码，无法原样填回。");
             using var zip = new ZipArchive(content, ZipArchiveMode.Read, leaveOpen: true);
             if (zip.Entries.Count > MaxParts || zip.Entries.Sum(entry => (double)entry.Length) > MaxUnpacked)
                 return TooLarge;
             if (zip.GetEntry(Workbook) is null || zip.GetEntry("xl/vbaProject.bin") is not null)
-                return RefuseFormat("这个文件带有宏，或是二进制工作簿。");
+                return RefuseFormat("该文件带有宏，或是二进制工作簿。");
             var book = new FormBook(new(zip));
             return book.CheckSize() is { } refusal ? refusal : book;
         }
@@ -79,7 +79,7 @@ internal sealed class FormBook
     private Refusal? CheckSize()
     {
         if (!Sheets.Any(sheet => sheet is { IsHidden: false, Rows: > 0 }))
-            return RefuseFormat("文件中没有可以填写的工作表。");
+            return RefuseFormat("文件中没有可填写的工作表。");
         var isTooLarge =
             Sheets.Count > MaxSheets
             || Sheets.Any(sheet => sheet.Rows > MaxRows || sheet.Columns > MaxColumns)
@@ -87,7 +87,7 @@ internal sealed class FormBook
         return isTooLarge
             ? Refusal.Of(
                 "form-too-large",
-                $"表格太大：最多{MaxSheets}个工作表，每个{MaxRows}行、{MaxColumns}列，共{MaxCells}格。请删去多余的空行后重新上传，填写明细时会自动加行。"
+                $"表格过大：最多{MaxSheets}个工作表，每个{MaxRows}行、{MaxColumns}列，共{MaxCells}格。请删去多余的空行后重新上传，填写明细时会自动加行。"
             )
             : null;
     }

@@ -184,7 +184,7 @@ internal static class BackupEndpoints
     )
     {
         if (FullPath(options.Value.Folder) is not { } backupFolder)
-            return Refusal.Of("backup-folder-unset", "还没有设置备份目录。请先在“系统设置”里设置备份。");
+            return Refusal.Of("backup-folder-unset", "尚未设置备份目录。请先在“系统设置”中设置备份。");
         var wish = new BackupRequest(
             BackupOperation.Make,
             NewId.Make(),
@@ -208,9 +208,9 @@ internal static class BackupEndpoints
         if (await book.Find(id, ct) is not { } note)
             return Refusal.NotFound;
         if (!CheckBackup.IsPresent(note))
-            return Refusal.Of("backup-away", "这份备份不在原来的目录，或者程序读不到它。请在它所在的机器上用命令 qingjian check 核验。");
+            return Refusal.Of("backup-away", "该备份不在原来的目录，或程序无法读取。请在其所在的机器上用命令 qingjian check 核验。");
         if (options.Value.FormerKeyNumberOf(note.Folder) is { } number)
-            return Refusal.Of("backup-former-key", $"这份备份用的是以前的密钥（编号 {number}）。请在服务器上用命令 qingjian check 和那个密钥核验。");
+            return Refusal.Of("backup-former-key", $"该备份用的是以前的密钥（编号 {number}）。请在服务器上用命令 qingjian check 和原密钥核验。");
         return await EnqueueRequest(
             new(BackupOperation.Check, id, note.Folder, caller.Current.Name),
             new AuditRecord("backup.check", "backup", id, "发起备份核验"),
@@ -232,9 +232,9 @@ internal static class BackupEndpoints
     )
     {
         if (!options.Value.CanDrill(database.Kind))
-            return Refusal.Of("drill-server-unset", "还没有指定演练用的数据库服务器。请按备份手册设置后重启。");
+            return Refusal.Of("drill-server-unset", "尚未指定演练用的数据库服务器。请按备份手册设置后重启。");
         if (await Drill.FindNewestBackup(book, options.Value, ct) is not { } backup)
-            return Refusal.Of("backup-none", "没有可以演练的备份。请先做一次备份。");
+            return Refusal.Of("backup-none", "没有可演练的备份。请先进行一次备份。");
         var wish = new BackupRequest(BackupOperation.Drill, NewId.Make(), backup, caller.Current.Name);
         return await EnqueueRequest(wish, new AuditRecord("backup.drill", "backup", wish.Id, "发起恢复演练"), queue, jobs, auditTrail);
     }
@@ -243,7 +243,7 @@ internal static class BackupEndpoints
     {
         jobs.DemandTrustedClock();
         if (!await queue.TryEnqueue(wish))
-            return Refusal.Of("backup-running", "正在备份、核验或者演练，请等它结束。");
+            return Refusal.Of("backup-running", "正在备份、核验或演练，请等待其结束。");
         try
         {
             await auditTrail.Record(audit, CancellationToken.None);

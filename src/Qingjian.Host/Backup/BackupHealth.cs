@@ -25,30 +25,30 @@ internal sealed class BackupHealth(BackupBook book, MainDatabase database, IOpti
             : BuildPart(
                 "备份",
                 FormatAge(now - since),
-                $"最近一份做于{BeijingTime.ClockOf(since):yyyy-MM-dd HH:mm}，{HealthPart.FormatSize(lastGood.Bytes ?? 0)}。"
+                $"最近一次备份于{BeijingTime.ClockOf(since):yyyy-MM-dd HH:mm}，{HealthPart.FormatSize(lastGood.Bytes ?? 0)}。"
             );
         return part.WorsenIf(
                 await book.ListLatest(1, ct) is [var last] && last.Id != lastGood?.Id,
                 HealthLevel.Faulty,
-                "最近一次备份失败或者核验不符。请按列表里的说明排除原因。"
+                "最近一次备份失败或核验不符。请按列表中的说明排除原因。"
             )
             .WorsenIf(
                 lastGood?.At > now + ClockSlack,
                 HealthLevel.Faulty,
                 "最近一份备份的时间晚于当前时间，无法判断备份是否及时。请核对服务器时钟，并立即备份。"
             )
-            .WorsenIf(lastGood is null, HealthLevel.Doubtful, "请做第一次备份。")
+            .WorsenIf(lastGood is null, HealthLevel.Doubtful, "请进行首次备份。")
             .WorsenIf(
                 !await IsOnOtherDisk(ct),
                 HealthLevel.Doubtful,
-                "备份和数据在同一块磁盘上，磁盘损坏时会一起丢失。请系统管理员在“系统设置”中把另一块磁盘或网络存储设为第二存放处。"
+                "备份和数据在同一块磁盘上，磁盘损坏时会一起丢失。请系统管理员在“系统设置”中将另一块磁盘或网络存储设为第二存放处。"
             )
             .WorsenIf(
                 now - since > BackupOverdue || now - since > 2 * pace + TimeSpan.FromMinutes(10),
                 HealthLevel.Faulty,
-                "太久没有备份，磁盘损坏时这段时间的数据无法找回。请立即备份，并检查自动备份。"
+                "长时间未备份，磁盘损坏时该时段的数据无法找回。请立即备份，并检查自动备份。"
             )
-            .WorsenIf(scheduled?.SecondFault is not null, HealthLevel.Faulty, "最近的备份没有存入第二存放处。请按列表里的说明排除原因。");
+            .WorsenIf(scheduled?.SecondFault is not null, HealthLevel.Faulty, "最近的备份未存入第二存放处。请按列表中的说明排除原因。");
     }
 
     /// <summary>Whether the newest good backup, or the newest scheduled one, survives the loss of the data's disk. A manual backup has no second place.
@@ -62,23 +62,23 @@ internal sealed class BackupHealth(BackupBook book, MainDatabase database, IOpti
     {
         const string name = "恢复演练";
         var (now, drillsExpected) = (clock.GetUtcNow(), options.Value.Folder is { Length: > 0 } && await book.FindFirstTime(ct) is not null);
-        var advice = options.Value.CanDrill(database.Kind) ? "请做一次演练。" : "请按备份手册指定演练用的数据库服务器。";
+        var advice = options.Value.CanDrill(database.Kind) ? "请进行一次演练。" : "请按备份手册指定演练用的数据库服务器。";
         if (await book.ListDrills(1, ct) is not [var last])
             return !drillsExpected
                 ? null
-                : BuildPart(name, "还没有演练", "还没有试过备份能否恢复。")
+                : BuildPart(name, "还没有演练", "尚未验证备份能否恢复。")
                     .WorsenIf(!options.Value.CanDrill(database.Kind), HealthLevel.Doubtful, advice)
-                    .WorsenIf(now - await book.FindFirstTime(ct) > DrillOverdue, HealthLevel.Faulty, $"备份已有一个多月，还没有演练过。{advice}");
+                    .WorsenIf(now - await book.FindFirstTime(ct) > DrillOverdue, HealthLevel.Faulty, $"备份已有一个多月，尚未演练。{advice}");
         var (goal, day) = (Drill.GoalSeconds(last.Bytes ?? 0), $"{BeijingTime.DayOf(last.At):yyyy-MM-dd}");
         return BuildPart(
                 name,
                 FormatAge(now - last.At),
-                last.Fault is null ? $"{day}恢复并核验用时 {last.Seconds} 秒，目标 {goal} 秒。" : $"{day}的演练没有通过。"
+                last.Fault is null ? $"{day}恢复并核验用时 {last.Seconds} 秒，目标 {goal} 秒。" : $"{day}的演练未通过。"
             )
             .WorsenIf(last.Fault is not null, HealthLevel.Faulty, "最近一次演练失败，备份可能无法恢复。请排除原因后再演练一次。")
             .WorsenIf(last.At > now + ClockSlack, HealthLevel.Faulty, $"最近一次演练的时间晚于当前时间。请核对服务器时钟。{advice}")
-            .WorsenIf(now - last.At > DrillOverdue, HealthLevel.Faulty, $"一个多月没有演练。{advice}")
-            .WorsenIf(last.Seconds > goal, HealthLevel.Doubtful, "恢复比目标慢。请检查备份盘和网络的速度。");
+            .WorsenIf(now - last.At > DrillOverdue, HealthLevel.Faulty, $"已超过一个月未演练。{advice}")
+            .WorsenIf(last.Seconds > goal, HealthLevel.Doubtful, "恢复用时超过目标。请检查备份盘和网络的速度。");
     }
 
     /// <returns>Null outside a cluster.</returns>
@@ -105,14 +105,15 @@ internal sealed class BackupHealth(BackupBook book, MainDatabase database, IOpti
                 archiveWorks is null ? "未开启"
                     : archiveWorks.Value ? "正在归档"
                     : "归档失败",
-                "数据库日志随时存入归档，所有机器都损坏时靠它恢复。" + (baseBackupAt is null ? "" : $"最近的基础备份：{FormatAge(now - baseBackupAt.Value)}。")
+                "数据库日志随时存入归档，所有机器均损坏时可据此恢复。"
+                    + (baseBackupAt is null ? "" : $"最近的基础备份：{FormatAge(now - baseBackupAt.Value)}。")
             )
             .WorsenIf(archiveWorks is null, HealthLevel.Doubtful, "请按备份手册给数据库服务器设置归档目录。")
-            .WorsenIf(archiveWorks is false, HealthLevel.Faulty, "日志存不进归档，并且正在占用主库的磁盘。请检查归档目录是否已挂载、是否已满。")
+            .WorsenIf(archiveWorks is false, HealthLevel.Faulty, "日志无法归档，并且正在占用主库的磁盘。请检查归档目录是否已挂载、是否已满。")
             .WorsenIf(
                 now - (baseBackupAt ?? started) > BaseOverdue,
                 HealthLevel.Faulty,
-                "太久没有做成基础备份。请在主库上执行 qingjian-cluster backup，按它的提示排除原因。"
+                "长时间未完成基础备份。请在主库上执行 qingjian-cluster backup，按提示排除原因。"
             );
     }
 

@@ -88,7 +88,7 @@ internal static class BackupSettings
         )
             return why;
         if (FolderTrial.AreOverlapping(first.Folder, second.Folder))
-            return Refusal.OfField("folder-same", "secondFolder", "第二存放处不能和备份目录相同，也不能互相包含。请选另一块磁盘上的目录。");
+            return Refusal.OfField("folder-same", "secondFolder", "第二存放处不能和备份目录相同，也不能互相包含。请选择另一块磁盘上的目录。");
         var change = new SettingChange(request.Version, $"{first.Folder}，第二存放处 {second.Folder}")
         {
             Values = { ["Backup:Folder"] = first.Folder, ["Backup:SecondFolder"] = second.Folder },

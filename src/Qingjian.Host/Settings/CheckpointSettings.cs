@@ -41,7 +41,7 @@ internal sealed class CheckpointSettings(IOptions<LogOptions> options, MainDatab
                     }.WorsenIf(
                         !Directory.Exists(place),
                         HealthLevel.Faulty,
-                        "这个目录不见了，检查点现在只存在数据目录里。请挂载它的磁盘，或者在系统设置里另选目录。"
+                        "该目录不存在，检查点目前仅保存在数据目录中。请挂载其所在的磁盘，或在系统设置中另选目录。"
                     ),
                 ]
                 : []
@@ -75,14 +75,14 @@ internal sealed class CheckpointSettings(IOptions<LogOptions> options, MainDatab
         if (await settingsStore.CheckChangeable(Group, request.Version, ct) is { } barred)
             return barred;
         if (database.Shared)
-            return Refusal.Of("checkpoint-cluster", "集群的每台机器各有自己的第二存放处。请在各台机器的配置文件里设置。");
+            return Refusal.Of("checkpoint-cluster", "集群的每台机器各有独立的第二存放处。请在各台机器的配置文件中设置。");
         if (UserInput.Text(request.Folder).Length == 0)
             return await settingsStore.Save(Group, new(request.Version, "不另存"), ct);
         if (!trial.TestFolder(request.Folder, "folder", 0).Try(out var place, out var why))
             return why;
         // The folder must be empty, because a checkpoint of another log would stop this log.
         if (place.Folder != options.Value.ChosenPlaceOf(database) && Directory.EnumerateFileSystemEntries(place.Folder).Any())
-            return Refusal.OfField("checkpoint-folder-used", "folder", "这个目录里已经有文件。请填一个空目录，或者在后面加一级新目录。");
+            return Refusal.OfField("checkpoint-folder-used", "folder", "该目录中已经有文件。请填写一个空目录，或在后面加一级新目录。");
         var change = new SettingChange(request.Version, place.Folder)
         {
             Values = { ["Evidence:ChosenPlace"] = place.Folder, ["Evidence:ChosenFor"] = trial.Data },

@@ -31,7 +31,7 @@ internal sealed class FolderTrial(MainDatabase database, Disks disks, IConfigura
     {
         var text = UserInput.Text(typed);
         if (text.Length > MaxPathLength || !Path.IsPathFullyQualified(text) || text.Any(char.IsControl))
-            return RefuseFolder($"请填写服务器上的完整路径，例如 {Proposed}。不能填本人电脑上的位置；网络存储要先挂载到服务器上。");
+            return RefuseFolder($"请填写服务器上的完整路径，例如 {Proposed}。不能填本人电脑上的位置；网络存储须先挂载到服务器上。");
         var folder = Path.TrimEndingDirectorySeparator(Path.GetFullPath(text));
         try
         {
@@ -39,12 +39,12 @@ internal sealed class FolderTrial(MainDatabase database, Disks disks, IConfigura
                 return RefuseFolder(problem);
             // A missing parent folder means a disk that is not mounted, or a typing mistake.
             if (Path.GetDirectoryName(folder) is var parent && !Directory.Exists(parent))
-                return RefuseFolder($"服务器上没有目录 {parent}，或者系统无权进入。请核对路径，确认磁盘已经挂载。");
+                return RefuseFolder($"服务器上没有目录 {parent}，或系统无权进入。请核对路径，确认磁盘已经挂载。");
             Disk.CreatePrivateFolder(folder);
             Disk.DemandRoom(folder, neededBytes);
             return CanWriteAndRead(folder)
                 ? new Passed(folder, new DriveInfo(folder).AvailableFreeSpace, IsBesideData(folder))
-                : RefuseFolder($"写入 {folder} 的内容读出来不一样。请换一块磁盘。");
+                : RefuseFolder($"写入 {folder} 的内容与读回的不一致。请更换磁盘。");
         }
         catch (DataFolderException full)
         {
@@ -52,7 +52,7 @@ internal sealed class FolderTrial(MainDatabase database, Disks disks, IConfigura
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
-            return RefuseFolder($"系统不能写入 {folder}。请让机房管理员建立这个目录，并交给用户 {Environment.UserName}；也可以先用 {Proposed}。");
+            return RefuseFolder($"系统不能写入 {folder}。请机房管理员建立该目录，并交给用户 {Environment.UserName}；也可以先用 {Proposed}。");
         }
 
         Refusal RefuseFolder(string why) => Refusal.OfField("folder-unfit", field, why);
@@ -61,15 +61,15 @@ internal sealed class FolderTrial(MainDatabase database, Disks disks, IConfigura
     private string? CheckLocation(string folder)
     {
         if (AreOverlapping(folder, Data))
-            return $"不能放在数据目录 {Data} 里，也不能用它的上级目录。请另选一个目录，最好在另一块磁盘上。";
+            return $"不能放在数据目录 {Data} 中，也不能使用其上级目录。请另选一个目录，最好在另一块磁盘上。";
         // The pages' folder is served to everybody, and the others are part of each backup.
         string?[] reservedFolders = [AppContext.BaseDirectory, settings["Web:Root"], settings["Law:LocalFolder"], settings["Storage:SealingKeys"]];
         if (reservedFolders.FirstOrDefault(each => each is { Length: > 0 } && AreOverlapping(folder, each)) is { } reserved)
-            return $"{reserved} 是系统自己使用的目录。请另选一个目录。";
+            return $"{reserved} 是系统自用的目录。请另选一个目录。";
         // These folders are private to the service, and systemd empties them when it stops.
         string[] temporaryFolders = SystemdHelpers.IsSystemdService() ? ["/run", "/dev", "/tmp", "/var/tmp"] : [];
         return temporaryFolders.Any(each => Disk.IsWithin(each, Disk.ResolveRealPath(folder)))
-            ? "这是临时目录，重启后里面的文件会消失。请另选一个目录。"
+            ? "这是临时目录，重启后其中的文件会被清除。请另选一个目录。"
             : null;
     }
 

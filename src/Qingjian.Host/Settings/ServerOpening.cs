@@ -22,7 +22,7 @@ internal sealed class ServerOpening(SiteReadiness site, SettingsStore settingsSt
             await site.CheckFonts(ct),
             maps.Value.Base.Count > 0 || (map.IsDecided() && !map.Unreadable)
                 ? null
-                : SiteReadiness.CreateLack("没有底图", "地图上只有边界和点位，看不到道路、河流和地名。", "设置底图", "map"),
+                : SiteReadiness.CreateLack("没有底图", "地图上只有边界和点位，不显示道路、河流和地名。", "设置底图", "map"),
             await site.CheckMessages(ct),
         ];
         var lacks = checks.OfType<OpeningLack>().ToList();
@@ -32,7 +32,7 @@ internal sealed class ServerOpening(SiteReadiness site, SettingsStore settingsSt
 
     private async Task<OpeningLack?> CheckBackups(BackupNote? lastGoodBackup, CancellationToken ct) =>
         await book.ListLatest(1, ct) is [var last] && last.Id != lastGoodBackup?.Id
-            ? new("最近一次备份没有成功", "原因写在备份记录里，排除后请再备份一次。", "查看原因", "/backups", Permission.ManageSettings)
+            ? new("最近一次备份没有成功", "原因写在备份记录中，排除后请再备份一次。", "查看原因", "/backups", Permission.ManageSettings)
         : !await backups.IsOnOtherDisk(ct) ? SiteReadiness.CreateLack("备份未存到另一块磁盘", "磁盘损坏时，案卷和监测数据都无法找回。", "设置备份", "backup")
         : null;
 }

@@ -81,7 +81,7 @@ internal static class LocalTls
             $"证书指纹  {first.Authority.Fingerprint}",
         ];
         if (app.Configuration.GetValue<bool>("Demo:Enabled"))
-            lines.Add("注意：演示账号的口令是公开的，这个网络里的任何人现在都能登录。不要录入真实数据。");
+            lines.Add("注意：演示账号的密码是公开的，这个网络里的任何人现在都能登录。不要录入真实数据。");
         terminal.WriteLine($"┌ 手机端\n{string.Concat(lines.Select(line => $"│ {line}\n"))}└");
     }
 

@@ -10,7 +10,7 @@ internal static class PlainRequests
 
     private static readonly Refusal HttpsRequired = Refusal.Of(
         "https-required",
-        "本系统不接受未加密的访问。请改用 https:// 开头的网址；经过代理服务器的，请系统管理员在代理上启用 HTTPS，并核对 Proxy:TrustedNetworks。"
+        "本系统不接受未加密的访问。请改用 https:// 开头的网址；如经过代理服务器，请系统管理员在代理上启用 HTTPS，并核对 Proxy:TrustedNetworks。"
     );
 
     /// <param name="authorities">Null where the program serves no TLS itself.</param>

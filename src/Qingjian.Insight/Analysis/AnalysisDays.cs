@@ -66,7 +66,7 @@ internal sealed record AnalysisDays(DateOnly From, DateOnly To, DateOnly End)
             _ => (from!.Value, to!.Value),
         };
         return first > until
-            ? Refusal.OfField("analysis-ahead", "from", "这个时段还没有开始，没有数据可统计。请另选时段。")
+            ? Refusal.OfField("analysis-ahead", "from", "该时段尚未开始，暂无可统计的数据。请另选时段。")
             : new AnalysisDays(first, last < until ? last : until, last);
     }
 

@@ -23,7 +23,7 @@ internal static class AnalysisModule
             return why;
         if (answer.Rows.Count <= MaxRows)
             return answer;
-        var note = $"表格共{answer.Rows.Count}行，页面只列前{MaxRows}行；导出的Excel文件里是全部。";
+        var note = $"表格共{answer.Rows.Count}行，页面只列前{MaxRows}行；导出的Excel文件包含全部内容。";
         return answer with { Rows = [.. answer.Rows.Take(MaxRows)], Notes = [.. answer.Notes, note] };
     }
 

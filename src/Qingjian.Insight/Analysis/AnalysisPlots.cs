@@ -21,11 +21,11 @@ internal sealed class AnalysisPlots(Selection selection, List<string> notes)
         var (shape, why) = requested switch
         {
             AnalysisShape.Figure or AnalysisShape.Table or AnalysisShape.Names => (requested, ""),
-            _ when dimensionCount == 0 => (AnalysisShape.Figure, "要先选一个分组"),
-            _ when undivided => (AnalysisShape.Figure, $"要有几个{selection.By[0].Title}才能比较"),
-            AnalysisShape.Pivot when dimensionCount < 2 => (AnalysisShape.Table, "要选两个分组"),
-            AnalysisShape.Line when !AnalysisRows.IsGroupedByTime(selection) => (AnalysisShape.Bar, "的第一个分组要是时间"),
-            AnalysisShape.Map when !mapped => (AnalysisShape.Bar, "用于只按区县看一个市，或者只按地市看一个省"),
+            _ when dimensionCount == 0 => (AnalysisShape.Figure, "须先选择一个分组"),
+            _ when undivided => (AnalysisShape.Figure, $"须有多个{selection.By[0].Title}才能比较"),
+            AnalysisShape.Pivot when dimensionCount < 2 => (AnalysisShape.Table, "须选择两个分组"),
+            AnalysisShape.Line when !AnalysisRows.IsGroupedByTime(selection) => (AnalysisShape.Bar, "的第一个分组须为时间"),
+            AnalysisShape.Map when !mapped => (AnalysisShape.Bar, "仅用于按区县查看一个市，或按地市查看一个省"),
             AnalysisShape.Pie
                 when dimensionCount > 1
                     || !hasAllGroups
@@ -56,7 +56,7 @@ internal sealed class AnalysisPlots(Selection selection, List<string> notes)
         if (comparisonName is not null && !singleSeries && series.Count == 1)
             series.Add(new(comparisonName, [.. shownRows.Select(row => row.Cells[0].Before)], Total: null, Earlier: true));
         if (drawnMeasures.Count < selection.Measures.Count)
-            notes.Add($"图中只画{string.Join('、', drawnMeasures.Select(each => each.Item.Title))}，其他指标见表格。");
+            notes.Add($"图中仅显示{string.Join('、', drawnMeasures.Select(each => each.Item.Title))}，其他指标见表格。");
         return CreatePlot(shownRows, series);
     }
 
@@ -66,9 +66,9 @@ internal sealed class AnalysisPlots(Selection selection, List<string> notes)
         var (shownRows, max) = (LimitRows(shape, down), shape is AnalysisShape.Pivot ? MaxColumns : MaxSeries);
         var isTime = Periods.IsPeriod(selection.By[1].Key);
         if (across.Count > max)
-            notes.Add($"{selection.By[1].Title}共{across.Count}项，这里只列{(isTime ? "最近" : "最大")}的{max}项。");
+            notes.Add($"{selection.By[1].Title}共{across.Count}项，此处只列{(isTime ? "最近" : "最大")}的{max}项。");
         if (selection.Measures.Count > 1)
-            notes.Add($"这里只列{selection.Measures[0].Title}，其他指标见表格。");
+            notes.Add($"此处只列{selection.Measures[0].Title}，其他指标见表格。");
         var cells = rows.ToDictionary(row => AnalysisRows.KeyOf(row.Members), row => row.Cells[0].Now);
         var series =
             from column in isTime ? across.TakeLast(max) : across.Take(max)
@@ -96,7 +96,7 @@ internal sealed class AnalysisPlots(Selection selection, List<string> notes)
             : shape is AnalysisShape.Bar ? MaxBars
             : MaxRows;
         if (rows.Count > max)
-            notes.Add($"{selection.By[0].Title}共{rows.Count}项，这里只列{(isTime ? "最近" : "最大")}的{max}项。");
+            notes.Add($"{selection.By[0].Title}共{rows.Count}项，此处只列{(isTime ? "最近" : "最大")}的{max}项。");
         return [.. isTime ? rows.TakeLast(max) : rows.Take(max)];
     }
 }

@@ -68,11 +68,11 @@ internal sealed record AnalysisQuestion(
     /// <summary>Checks the question, independently of its dataset.</summary>
     public Refusal? Validate() =>
         CountQuestion.SplitList(Measures, ',').Length > MaxMeasures ? Refusal.Of("analysis-measures", $"一次最多选{MaxMeasures}个指标，请去掉多余的。")
-        : Dataset.Length + Measures.Length + By.Length + Where.Length > MaxTotalLength ? Refusal.Of("analysis-long", "条件太多，请去掉一些。")
+        : Dataset.Length + Measures.Length + By.Length + Where.Length > MaxTotalLength ? Refusal.Of("analysis-long", "条件过多，请减少条件。")
         : new CountQuestion(Where: Where).ParseConditions().Any(each => Periods.IsPeriod(each.Dimension))
-            ? Refusal.Of("analysis-time", "时间不能作为条件，请在“时段”里选择。")
+            ? Refusal.Of("analysis-time", "时间不能作为条件，请在“时段”中选择。")
         : Top < 0 || !Enum.IsDefined(Period) || !Enum.IsDefined(Compare) || !Enum.IsDefined(Shape)
-            ? Refusal.Of("analysis-choice", "时段、比较、名次或者图形的选择不对，请重新选择。")
+            ? Refusal.Of("analysis-choice", "时段、比较、名次或图形的选择不正确，请重新选择。")
         : null;
 }
 

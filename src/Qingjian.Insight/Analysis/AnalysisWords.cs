@@ -48,7 +48,7 @@ internal static class AnalysisWords
         )
             yield return $"变化最大的是{mostChanged.Members[0].Name}{DescribeChange(measure, mostChanged.Cells[0], against)}。";
         if (dimension.Several && rows.Count > 1 && measure.How is Aggregate.Count or Aggregate.Sum)
-            yield return $"一条记录可以计入几个{dimension.Title}，各项相加可能大于合计。";
+            yield return $"一条记录可以计入多个{dimension.Title}，各项相加可能大于合计。";
     }
 
     public static string FormatNumber(decimal value) => value.ToString("0.##", CultureInfo.InvariantCulture);

@@ -54,7 +54,7 @@ internal sealed class Analyst(Counter counter, SharedDimensions shared, IDivisio
     {
         var (total, comparisonName) = (AnalysisRows.BuildTotals(current, before), before is null ? null : question.Compare.InChinese());
         var (sum, notes, words) = (total[0].Now.Value, new List<string>(), AnalysisWords.DescribeTotals(current, total, comparisonName).ToList());
-        var coverageNote = current.Note("这段时间") ?? before?.Note(comparisonName!);
+        var coverageNote = current.Note("该时段") ?? before?.Note(comparisonName!);
         if (coverageNote is not null)
             notes.Add(coverageNote);
         List<AnalysisRow> down = [],
@@ -77,12 +77,12 @@ internal sealed class Analyst(Counter counter, SharedDimensions shared, IDivisio
         }
 
         if (question.Share && current.By.Count > 0 && !AnalysisRows.IsAdditive(current))
-            notes.Add($"各项的{current.Measures[0].Title}相加不等于合计，不算占比。");
+            notes.Add($"各项的{current.Measures[0].Title}相加不等于合计，不计算占比。");
         rows = AnalysisRows.AddShareAndRank(current, rows, sum, question.Share && AnalysisRows.IsAdditive(current), question.Rank);
         var hasAllGroups = question.Top == 0 || question.Top >= down.Count || AnalysisRows.IsGroupedByTime(current);
         if (!hasAllGroups)
         {
-            notes.Add($"{current.By[0].Title}共{down.Count}项，只看前{question.Top}项；合计是全部的。");
+            notes.Add($"{current.By[0].Title}共{down.Count}项，仅显示前{question.Top}项；合计包含全部项。");
             down = down[..question.Top];
         }
         var order = down.Index().ToDictionary(each => each.Item.Members[0].Key, each => each.Index);

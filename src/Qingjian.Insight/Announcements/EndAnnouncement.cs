@@ -37,8 +37,8 @@ internal sealed class WatchAnnouncements(InsightDb db, Workflow<Announcement> wo
         return (hearing, expired, stillNeeded) switch
         {
             (true, true, _) => new(AnnouncementState.Ended, "听证日期已过，公告结束"),
-            (true, false, false) => new(AnnouncementState.Ended, "听证已举行、改期或者取消，公告结束"),
-            (false, _, false) => new(AnnouncementState.Ended, "文书已送达或者作废，公告结束"),
+            (true, false, false) => new(AnnouncementState.Ended, "听证已举行、改期或取消，公告结束"),
+            (false, _, false) => new(AnnouncementState.Ended, "文书已送达或作废，公告结束"),
             (false, true, true) when notice.State == AnnouncementState.Shown => new(AnnouncementState.Ran, "公告期满，视为送达"),
             _ => null,
         };

@@ -7,7 +7,7 @@ namespace Qingjian.Insight.Announcements;
 /// <summary>发布公告: of a public hearing (处罚法 art 64), or to serve a paper that cannot be served otherwise (民事诉讼法 art 95).</summary>
 internal sealed class PostAnnouncement(InsightDb db, Workflow<Announcement> workflow, ICasePublicity cases, Rulebook book)
 {
-    internal sealed record OfHearing([FormField("本案不涉及国家秘密、商业秘密或者个人隐私", Hint = "涉及的，听证不公开举行，不发公告。")] bool Open);
+    internal sealed record OfHearing([FormField("本案不涉及国家秘密、商业秘密或个人隐私", Hint = "涉及的，听证不公开举行，不发公告。")] bool Open);
 
     internal sealed record OfService([FormField("备注", Optional = true, Hint = "不公开。公告的原因和日期取自案件中的送达公告。")] string? Reason = null);
 
@@ -34,7 +34,7 @@ internal sealed class PostAnnouncement(InsightDb db, Workflow<Announcement> work
         if (file.Hearing is not { } hearing || hearing.At <= db.Now)
             return Refusal.Of("no-hearing", "本案没有将要公开举行的听证。请先通知听证；不公开举行的不发公告（《行政处罚法》第六十四条）。");
         if (!request.Open)
-            return Refusal.OfField("hearing-closed", "open", "涉及国家秘密、商业秘密或者个人隐私的，听证不公开举行，不发公告（《行政处罚法》第六十四条）。");
+            return Refusal.OfField("hearing-closed", "open", "涉及国家秘密、商业秘密或个人隐私的，听证不公开举行，不发公告（《行政处罚法》第六十四条）。");
         var text =
             $"依据《中华人民共和国行政处罚法》第六十四条，我局就{file.Title}公开举行听证。\n时间：{PaperWords.Of(hearing.At)}\n地点：{hearing.Place}\n"
             + $"需要旁听的，请在听证开始前与我局联系。\n联系电话：{file.Phone}";
@@ -47,9 +47,9 @@ internal sealed class PostAnnouncement(InsightDb db, Workflow<Announcement> work
         if (await cases.FindAnnounceable(id, ct) is not { } file)
             return Refusal.NotFound;
         if (file.Unserved.FirstOrDefault(each => each.PaperId == paperId) is not { } paper)
-            return Refusal.Of("not-for-service", "这份文书没有等待期满的送达公告（《民事诉讼法》第九十五条）。请先在案件的文书旁点“公告”。");
+            return Refusal.Of("not-for-service", "该文书没有等待期满的送达公告（《民事诉讼法》第九十五条）。请先在案件的文书旁点击“公告”。");
         if (paper.AnnouncedOn > db.Today)
-            return Refusal.Of("announce-day", $"送达公告定于{BeijingTime.InChinese(paper.AnnouncedOn)}刊登，请到那一天再发布。");
+            return Refusal.Of("announce-day", $"送达公告定于{BeijingTime.InChinese(paper.AnnouncedOn)}刊登，请于当日发布。");
         if (FormFields.Validate(request) is { } fault)
             return fault;
         if (book.Deadlines.Compute(new DeadlineRequest("service_public_notice", paper.AnnouncedOn)) is not DeadlineAnswer.Known(var noticePeriod))
@@ -71,9 +71,9 @@ internal sealed class PostAnnouncement(InsightDb db, Workflow<Announcement> work
     private async Task<Outcome<Posted>> Post(string caseId, CaseInPublic file, NoticeContent content, string? reason, CancellationToken ct)
     {
         if (await db.Publications.WhereWithheld(caseId).AnyAsync(ct))
-            return Refusal.Of("case-withheld", "本案的决定不予公开或者正在提请不予公开，不得在网站上公告（《生态环境行政处罚办法》第六十三条）。");
+            return Refusal.Of("case-withheld", "本案的决定不予公开或正在提请不予公开，不得在网站上公告（《生态环境行政处罚办法》第六十三条）。");
         if (await db.Set<Announcement>().WhereRunning().AnyAsync(a => a.PaperId == content.PaperId && a.Kind == content.Kind, ct))
-            return Refusal.Of("announced", "这份公告已经发布，不必再发。");
+            return Refusal.Of("announced", "该公告已经发布，无需重复发布。");
         var bytes = Encoding.UTF8.GetBytes($"{content.Title}\n{content.Text}");
         var notice = new Announcement
         {

@@ -32,11 +32,11 @@ internal sealed record BoardPiece(string Title, int Width, int Height, AnalysisQ
     public const int MaxTitleLength = 40;
 
     public Refusal? Validate() =>
-        Title.Length > MaxTitleLength ? Refusal.Of("board-piece-title", $"每一块的标题不超过{MaxTitleLength}个字，请缩短。")
-        : Width is < 3 or > 12 || Height is < 1 or > 4 ? Refusal.Of("board-piece-size", "这一块的大小不在可选的范围内，请重新选择。")
+        Title.Length > MaxTitleLength ? Refusal.Of("board-piece-title", $"板块标题不超过{MaxTitleLength}个字，请缩短。")
+        : Width is < 3 or > 12 || Height is < 1 or > 4 ? Refusal.Of("board-piece-size", "该板块的大小不在可选的范围内，请重新选择。")
         : Question is not null && Block.Length == 0 ? Question.Validate()
         : Question is null && BoardTemplates.Blocks.Contains(Block) ? null
-        : Refusal.Of("board-piece", "每一块要么是一项分析，要么是总览的一个板块。请移除这一块后重新添加。");
+        : Refusal.Of("board-piece", "每个板块须为一项分析或总览板块。请移除该板块后重新添加。");
 }
 
 /// <summary>The board that a person sees first, in the place of the overview.</summary>

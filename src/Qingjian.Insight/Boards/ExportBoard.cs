@@ -63,7 +63,7 @@ internal sealed class ExportBoard(InsightDb db, Analyst analyst, IDivisions divi
             sections.Add(new(heading.Length > 0 ? heading : defaultTitle, answer));
         }
         if (sections.Count == 0)
-            return Refusal.Of("board-no-report", "这个看板上没有分析，总览的板块不进报告。请先添加一项分析。");
+            return Refusal.Of("board-no-report", "该看板上没有分析，总览的板块不列入报告。请先添加一项分析。");
         return new AnalysisFile(
             await AnalysisFile.FindAgencyName(db.Caller, officers, ct),
             divisions.GetAreaName(area) + board.Title,

@@ -28,7 +28,7 @@ internal sealed class MakeDueIssues(InsightDb db, IPostHolders holders, IService
         await using var scope = scopes.AsSystem();
         var scopedDb = scope.ServiceProvider.GetRequiredService<InsightDb>();
         scopedDb.Attach(schedule);
-        Refusal? why = Refusal.Of("schedule-post", "设定时所在的岗位已经结束，或者账号已停用。请取消这项定时，在现在的岗位上重新设定。");
+        Refusal? why = Refusal.Of("schedule-post", "设定时所在的岗位已经结束，或账号已停用。请取消该项定时，在当前岗位上重新设定。");
         if (await holders.FindCaller(schedule.PostId, ct) is { } owner && owner.May(Permission.ReadReports))
         {
             scope.ServiceProvider.GetRequiredService<CallerContext>().Current = owner;

@@ -14,7 +14,7 @@ internal sealed class MakeIssue(InsightDb db, ExportBoard output, LiveSignals li
     public async Task<Refusal?> MakeDueIssue(BoardSchedule schedule, CancellationToken ct)
     {
         if (await db.FindBoard(schedule.BoardId, ct) is not { } board)
-            return Refusal.Of("schedule-board", "看板已被删除。请取消这项定时，另选看板。");
+            return Refusal.Of("schedule-board", "看板已被删除。请取消该项定时，另选看板。");
         var (from, to) = schedule.Rhythm.PeriodBefore(schedule.DueOn);
         var days = new AnalysisDays(from, to, to);
         if (!(await output.BuildReport(board, days, division: null, to, ct)).Try(out var file, out var why))

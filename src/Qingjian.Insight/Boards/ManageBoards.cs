@@ -36,7 +36,7 @@ internal static class ManageBoards
         if (Validate(request) is { } fault)
             return fault;
         if (await QueryOwnBoards(db).CountAsync(ct) >= MaxBoards)
-            return Refusal.Of("board-too-many", $"每人最多{MaxBoards}个看板，请先删除不用的。");
+            return Refusal.Of("board-too-many", $"每人最多{MaxBoards}个看板，请先删除不再使用的。");
         var board = new Board
         {
             Id = NewId.Make(),
@@ -85,14 +85,14 @@ internal static class ManageBoards
         FormFields.Validate(request)
         ?? (
             request.Pieces.Count > MaxPieces || request.Pieces.Any(piece => piece is null)
-                ? Refusal.Of("board-full", $"一个看板最多放{MaxPieces}块，请移除一些，或者另建一个看板。")
+                ? Refusal.Of("board-full", $"一个看板最多包含{MaxPieces}个板块，请移除部分板块，或另建一个看板。")
             : request.Period is AnalysisPeriod.Days || !Enum.IsDefined(request.Period)
-                ? Refusal.OfField("board-period", "period", "看板的默认时段请选本周、上月这样随时间变化的时段。")
+                ? Refusal.OfField("board-period", "period", "看板的默认时段请选择本周、上月等随时间变化的时段。")
             : request.Pieces.Select(piece => piece.Validate()).FirstOrDefault(fault => fault is not null)
         );
 
     private static Refusal? CheckOwner(Board board, Caller caller) =>
-        caller.Is(board.OwnerId) ? null : Refusal.Of("board-foreign", "只能修改自己的看板。可以先复制一份，再修改复制的。");
+        caller.Is(board.OwnerId) ? null : Refusal.Of("board-foreign", "只能修改自己的看板。可以先复制一份，再修改副本。");
 
     private static IQueryable<Board> QueryOwnBoards(InsightDb db)
     {

@@ -26,7 +26,7 @@ internal static class ManageSchedules
             return Refusal.NotFound;
         var post = db.Caller.PostId;
         if (await QueryOwnSchedules(db).AnyAsync(each => each.PostId == post && each.BoardId == board.Id && each.Rhythm == request.Rhythm, ct))
-            return Refusal.OfField("schedule-exists", "rhythm", $"这个看板已经{request.Rhythm.InChinese()}生成报告，请在“定时报告”里查看。");
+            return Refusal.OfField("schedule-exists", "rhythm", $"该看板已经{request.Rhythm.InChinese()}生成报告，请在“定时报告”中查看。");
         var schedule = new BoardSchedule
         {
             Id = NewId.Make(),

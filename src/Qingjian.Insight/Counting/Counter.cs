@@ -23,7 +23,7 @@ internal sealed class Counter(
 
     private sealed record QueryResult(Query Query, RowFields Fields, IReadOnlyList<CountedRow> Rows);
 
-    public static Refusal UnknownDataset => Refusal.Of("dataset-unknown", "没有这项数据，或者您的岗位不能查看它。请另选一项。");
+    public static Refusal UnknownDataset => Refusal.Of("dataset-unknown", "未找到该数据，或您的岗位无权查看。请另选一项。");
 
     public IEnumerable<DatasetModel> Models => datasets.Select(dataset => dataset.Model).Where(model => caller.Current.May(model.RequiredPermission));
 
@@ -80,14 +80,14 @@ internal sealed class Counter(
         );
         var usedDimensions = by.Concat(conditions.Select(condition => condition.Dimension)).ToList();
         if (measures.Except(model.Measures.Select(measure => measure.Key)).Any() || usedDimensions.Except(dimensions.Keys).Any())
-            return Refusal.Of("dataset-field", $"“{model.Title}”没有所选的指标或者分组，请重新选择。");
+            return Refusal.Of("dataset-field", $"“{model.Title}”没有所选的指标或分组，请重新选择。");
         if (by.Length > 2 || by.Distinct().Count() < by.Length)
             return Refusal.OfField("dataset-by", "by", "最多按两个不同的项目分组，请去掉多余的。");
 
         var plan = PlanQuery(model, question);
         var rows = await LoadRows(plan.Query, fields ?? plan.Fields, ct);
         if (rows.Sum(row => row.Times) > IDataset.MaxRows)
-            return Refusal.Of("dataset-too-many", $"“{model.Title}”在这个范围内超过 {IDataset.MaxRows / 10_000} 万条，请缩短时间或者选一个地区。");
+            return Refusal.Of("dataset-too-many", $"“{model.Title}”在该范围内超过 {IDataset.MaxRows / 10_000} 万条，请缩短时间或选一个地区。");
         await shared.LoadEnterprises(usedDimensions.Select(key => dimensions[key]), rows, ct);
         return new Selection(
             model,

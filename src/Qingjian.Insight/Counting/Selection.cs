@@ -29,7 +29,7 @@ internal sealed record Selection(
         if (By is [var only] && Periods.IsPeriod(only.Key))
             parts.AddRange(ListEmptyPeriods(only, parts).Take(MaxGroups + 1).ToList());
         if (parts.Count > MaxGroups)
-            return Refusal.Of("dataset-groups", $"分出的组超过 {MaxGroups} 个，请少选一个分组，或者缩小范围。");
+            return Refusal.Of("dataset-groups", $"分组数量超过 {MaxGroups} 个，请少选一个分组，或缩小范围。");
         var groups = parts.Select(part => new CountedGroup(part.Members, CountCells(part)));
         groups =
             By is [var first, ..] && (Periods.IsPeriod(first.Key) || SharedDimensions.IsArea(first.Key) || By.Count > 1)

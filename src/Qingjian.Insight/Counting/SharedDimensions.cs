@@ -12,7 +12,7 @@ internal sealed class SharedDimensions(IDivisions divisions, ISources sources, I
         NoIndustry = new("", "行业不详"),
         NoTownship = new("", "乡镇不详"),
         NoTag = new("", "无标签"),
-        NoPark = new("", "不在园区内或者未建档");
+        NoPark = new("", "不在园区内或未建档");
     private static readonly RowFields Division = RowFields.Named(nameof(CountedRow.Division)),
         OfficersField = RowFields.Named(nameof(CountedRow.Officers)),
         EnterpriseField = RowFields.Named(nameof(CountedRow.EnterpriseId));

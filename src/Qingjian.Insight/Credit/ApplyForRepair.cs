@@ -15,7 +15,7 @@ internal sealed class ApplyForRepair(
     internal sealed record Request(
         [FormField("履行和改正情况", MaxLength = 1000)] string Statement,
         [FormField("守信承诺", Hint = "申请人承诺所述属实，今后依法履行生态环境保护义务。")] bool Promised,
-        [FormField("证明材料", Optional = true, Hint = "缴款和复查的情况案卷里已有，不必再交。")] IReadOnlyList<string>? FileIds = null
+        [FormField("证明材料", Optional = true, Hint = "缴款和复查的情况案卷中已有，无需重复提交。")] IReadOnlyList<string>? FileIds = null
     );
 
     internal sealed record Applied(string Id);
@@ -25,7 +25,7 @@ internal sealed class ApplyForRepair(
     /// <summary>Why repair cannot be applied for now; null if it can.</summary>
     public async Task<Refusal?> Guard(Publication publication, CancellationToken ct) =>
         await db.Set<CreditRepair>().AnyAsync(r => r.Id == publication.RepairId && r.State == CreditRepairState.Asked, ct)
-            ? Refusal.Of("repair-pending", "这份决定已有一份修复申请在审核，请等待答复。")
+            ? Refusal.Of("repair-pending", "该决定已有一份修复申请在审核，请等待答复。")
             : await conditions.CheckConditions(publication, ct);
 
     public void SetDue(CreditRepair repair) =>
@@ -41,7 +41,7 @@ internal sealed class ApplyForRepair(
             return Refusal.OfField("repair-promise", "promised", "申请信用修复须作出守信承诺。");
         IReadOnlyList<string> proofs = [.. (request.FileIds ?? []).Distinct()];
         if ((await files.Find(proofs, ct)).Count < proofs.Count)
-            return Refusal.OfField("file-unknown", "fileIds", "有附件没有上传完，请重新上传。");
+            return Refusal.OfField("file-unknown", "fileIds", "部分附件未上传完成，请重新上传。");
         var repair = new CreditRepair
         {
             Id = NewId.Make(),

@@ -96,7 +96,7 @@ internal static class ReadBatches
         var (fieldList, rows) = (formats.FindForBatch(batch, day), await LoadUploadRows(batch, batch.AgencyCode, db, cases, ct));
         var identities = fieldList.Columns.Any(column => column.Value == CreditValue.IdentityNumber) ? rows.Count(row => row.Identity is not null) : 0;
         if (identities > 0 && !db.Caller.May(Permission.ExportIdentities))
-            return Refusal.Of("batch-identities", "这批文件含有自然人的证件号码，请由法制审核人员下载。");
+            return Refusal.Of("batch-identities", "该批文件含有自然人的证件号码，请由法制审核人员下载。");
         var auditTitle = $"下载{batch.FormatName}报送文件 {rows.Count} 条{(identities > 0 ? $"，含证件号码 {identities} 个" : "")}";
         await auditTrail.Record(new AuditRecord("credit-batch.export", "credit-batch", batch.Id, auditTitle), ct);
 

@@ -22,7 +22,7 @@ internal sealed class RepairConditions(InsightDb db, ICasePublicity cases, Showi
         [
             publication.RepairFrom is { } from
                 ? new("最短公示期届满", db.Today >= from, $"{BeijingTime.InChinese(from)}起可以申请")
-                : new("最短公示期届满", Met: false, "公示期尚未确定，请稍后再看"),
+                : new("最短公示期届满", Met: false, "公示期尚未确定，请稍后查看"),
             new("履行处罚决定", performance is { Served: true, Owed.Yuan: <= 0, Open.Count: 0 }, DescribePerformance(performance)),
             new(
                 "改正违法行为",
@@ -66,9 +66,9 @@ internal sealed class RepairConditions(InsightDb db, ICasePublicity cases, Showi
     private static string DescribePerformance(Performance? performance) =>
         performance switch
         {
-            null => "没有找到案卷",
+            null => "未找到案卷",
             { Served: false } => "决定书尚未送达",
-            { Owed.Yuan: > 0 } => Invariant($"还有{performance.Owed.Yuan:0.##}元待缴，缴清后才算履行完毕"),
+            { Owed.Yuan: > 0 } => Invariant($"还有{performance.Owed.Yuan:0.##}元待缴，缴清后方为履行完毕"),
             { Open: [var first, ..] } => $"还须{first}",
             _ => "没有欠缴的款项",
         };

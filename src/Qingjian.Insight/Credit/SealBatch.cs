@@ -18,7 +18,7 @@ internal sealed class SealBatch(InsightDb db, IOfficers people) : EntityAction<C
             orderby before.Id
             select before;
         return await waiting.AsNoTracking().FirstOrDefaultAsync(work.Cancellation) is { } first
-            ? Refusal.Of("batch-order", $"{first.Facts.Number}还有一批在先的“{first.Purpose.InChinese()}”没有报送，请先报送那一批。")
+            ? Refusal.Of("batch-order", $"{first.Facts.Number}还有一批在先的“{first.Purpose.InChinese()}”未报送，请先报送该批次。")
             : null;
     }
 

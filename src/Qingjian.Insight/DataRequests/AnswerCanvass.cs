@@ -19,14 +19,14 @@ internal sealed class AnswerCanvass(InsightDb db, Prefill prefill) : EntityActio
         Task.FromResult(
             work.Caller.DivisionCode == entity.Division || (entity.Offices.Count == 0 && work.Caller.Is(entity.AskerId))
                 ? null
-                : Refusal.OfCaller("canvass-own", $"这一行由{entity.Area}自己填报。")
+                : Refusal.OfCaller("canvass-own", $"该行由{entity.Area}自行填报。")
         );
 
     public override async Task<Refusal?> Execute(CanvassReply entity, Request request, UnitOfWork work)
     {
         var canvass = await db.Set<Canvass>().AsNoTracking().FirstAsync(each => each.Id == entity.CanvassId, work.Cancellation);
         if (request.Cells.Count != canvass.Columns.Count || request.Cells.Any(cell => cell is null))
-            return Refusal.Of("canvass-cells", "填报的内容与调度表的列对不上，请刷新后重填。");
+            return Refusal.Of("canvass-cells", "填报的内容与调度表的列不一致，请刷新后重填。");
         var counts = await prefill.CountColumns(canvass, entity.Division, work.Cancellation);
         var (cells, faults, corrections) = (new List<CanvassCell>(), new Dictionary<string, string[]>(), new List<string>());
         foreach (var (at, column) in canvass.Columns.Index())
@@ -60,14 +60,14 @@ internal sealed class AnswerCanvass(InsightDb db, Prefill prefill) : EntityActio
         if (text.Length > 0)
         {
             if (!UserInput.ReadNumber(text).Try(out var number, out _) || Math.Abs(number) >= MaxValue)
-                return Refusal.Of("canvass-number", "请只填一个数字，不带单位；没有就填0，不掌握就留空。");
+                return Refusal.Of("canvass-number", "请只填一个数字，不带单位；没有的填0，不掌握的留空。");
             value = number;
         }
         if (counted is null || value == counted.Value)
             return new CanvassCell(value, "", "", counted);
         return reason.Length > 0
             ? new CanvassCell(value, "", reason, counted)
-            : Refusal.Of("canvass-reason", $"系统现在统计为{FormatValue(counted.Value)}。请照此确认，或者写明更正的理由。");
+            : Refusal.Of("canvass-reason", $"系统当前统计为{FormatValue(counted.Value)}。请据此确认，或写明更正的理由。");
     }
 
     private static string FormatValue(decimal? value) => value is { } known ? AnalysisWords.FormatNumber(known) : "空";

@@ -42,13 +42,13 @@ internal sealed class AskCounties(InsightDb db, Counter counter, IDivisions divi
         if (!AnalysisDays.Of(AnalysisPeriod.Days, request.From, request.To, today, today).Try(out _, out var why))
             return why;
         if (request.DueOn < today || request.DueOn > today.AddYears(1))
-            return Refusal.OfField("canvass-due", "dueOn", "填报期限请选今天起一年以内的日期。");
+            return Refusal.OfField("canvass-due", "dueOn", "填报期限请选择今天起一年以内的日期。");
         var columns = request.Columns.Select(ToCanvassColumn).OfType<CanvassColumn>().DistinctBy(column => column.Title).ToList();
         if (columns.Count is 0 or > MaxColumns || columns.Count < request.Columns.Count)
             return Refusal.OfField(
                 "canvass-columns",
                 "columns",
-                $"请设1至{MaxColumns}列，列名不能重复：系统预填的列要选指标，其他列要写列名（连单位不超过{MaxHeadingLength}个字）。"
+                $"请设1至{MaxColumns}列，列名不能重复：系统预填的列须选择指标，其他列须填写列名（连单位不超过{MaxHeadingLength}个字）。"
             );
 
         var areas = subareas.Where(area => request.Areas.Count == 0 || request.Areas.Contains(area.Code)).ToList();

@@ -15,7 +15,7 @@ internal sealed record CanvassSum(decimal? Value, string Note)
         var cellsWithValue = cells.OfType<CanvassCell>().Where(cell => cell.Value is not null).ToList();
         if (cellsWithValue.Count == 0)
             return new(Value: null, "无数据");
-        var note = cellsWithValue.Count < cells.Count ? $"不含{cells.Count - cellsWithValue.Count}个没有数的地区" : "";
+        var note = cellsWithValue.Count < cells.Count ? $"不含{cells.Count - cellsWithValue.Count}个无数据的地区" : "";
         // A percentage that was typed has no numerator and denominator to be added up.
         if (column.How is Aggregate.Count or Aggregate.Sum && column.Unit is not ("%" or "％"))
             return new(cellsWithValue.Sum(cell => cell.Value), note);

@@ -11,11 +11,11 @@ internal static class CanvassingModule
             .Corrects<Canvass>(it =>
                 it.RequiresAny(Permission.DispatchTasks)
                     .Field(x => x.Note)
-                    .NotCorrected("名称、列和期限已经发到各单位的填报表上。设错的请截止后重新发出。")
+                    .NotCorrected("名称、列和期限已经发到各单位的填报表上。如设置有误，请截止后重新发出。")
                     .WithdrawnBy("close")
             )
             .AddWorkflow<InsightDb, CanvassReply>(CanvassStateMachine.Replies)
-            .Corrects<CanvassReply>(it => it.CorrectedBy("answer", "send-back").NotWithdrawn("填报表随调度表发出，每个单位一份；填错的请重新填报。"))
+            .Corrects<CanvassReply>(it => it.CorrectedBy("answer", "send-back").NotWithdrawn("填报表随调度表发出，每个单位一份；如填写有误，请重新填报。"))
             .AddMessageKind(CanvassStateMachine.AskedMessage, "调度表待填报")
             .AddMessageKind(CanvassStateMachine.UrgedMessage, "调度表催报")
             .AddScoped<AskCounties>()

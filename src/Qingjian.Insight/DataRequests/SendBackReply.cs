@@ -5,7 +5,7 @@ internal sealed class SendBackReply : EntityAction<CanvassReply, ReasonRequest>
 {
     public override Task<Refusal?> Guard(CanvassReply entity, UnitOfWork work) =>
         Task.FromResult(
-            work.Caller.DivisionCode != entity.Division ? null : Refusal.OfCaller("canvass-asker", "由下发单位退回；本单位要更正的，直接重新填报。")
+            work.Caller.DivisionCode != entity.Division ? null : Refusal.OfCaller("canvass-asker", "由下发单位退回；本单位如需更正，可直接重新填报。")
         );
 
     public override Task<Refusal?> Execute(CanvassReply entity, ReasonRequest request, UnitOfWork work)

@@ -4,7 +4,7 @@ namespace Qingjian.Insight.DataRequests;
 internal sealed class UrgeCanvass(InsightDb db) : EntityAction<Canvass, EmptyRequest>
 {
     public override async Task<Refusal?> Guard(Canvass entity, UnitOfWork work) =>
-        await QueryWaiting(entity).AnyAsync(work.Cancellation) ? null : Refusal.Of("canvass-answered", "各地都已填报，可以截止并汇总。");
+        await QueryWaiting(entity).AnyAsync(work.Cancellation) ? null : Refusal.Of("canvass-answered", "各地均已填报，可以截止并汇总。");
 
     public override async Task<Refusal?> Execute(Canvass entity, EmptyRequest request, UnitOfWork work)
     {

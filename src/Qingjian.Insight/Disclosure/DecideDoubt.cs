@@ -16,7 +16,7 @@ internal sealed class DecideDoubt(IDecisions decisions) : EntityAction<Publicati
         public Refusal? CheckWords(List<PublicField> fields) =>
             fields.Exists(field => field.Hits.Any(hit => hit.MayStay && field.GetUnmaskedText().Substring(hit.Start, hit.Length) == Words))
                 ? null
-                : Refusal.OfField("no-doubt", "words", $"“{Words}”不是可以由人决定的内容：证件、电话、账号、住址和案卷中的人名一律隐去。");
+                : Refusal.OfField("no-doubt", "words", $"“{Words}”不能人工决定是否隐去：证件、电话、账号、住址和案卷中的人名一律隐去。");
 
         /// <summary>Returns all masking choices, including this one. The history does not reveal what was hidden.</summary>
         public List<Decided> RecordDecision(IEnumerable<Decided> before, UnitOfWork work)

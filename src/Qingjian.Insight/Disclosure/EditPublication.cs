@@ -22,7 +22,7 @@ internal sealed class EditPublication(IDecisions decisions) : EntityAction<Publi
     public override async Task<Refusal?> Execute(Publication entity, Request request, UnitOfWork work)
     {
         if (entity.Fields.Find(field => field.Key == request.Key) is not { } field)
-            return Refusal.OfField("no-field", "key", "没有这个公开项目，请刷新后再试。");
+            return Refusal.OfField("no-field", "key", "未找到该公开项目，请刷新后再试。");
         if (FixedFields.Contains(request.Key))
             return Refusal.OfField("fixed-field", "key", "文号、代码、机关、日期和处罚结果取自决定书，不能改写。");
         if (string.IsNullOrWhiteSpace(request.Text))

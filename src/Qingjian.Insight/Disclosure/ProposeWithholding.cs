@@ -28,7 +28,7 @@ internal sealed class ProposeWithholding : EntityAction<Publication, ProposeWith
     internal sealed record Request(
         long Version,
         [FormField("情形", Hint = "限于《生态环境行政处罚办法》第六十三条所列情形；商业秘密和个人隐私隐去后仍应公开。")] WithholdingGround? Ground,
-        [FormField("理由", MaxLength = 500, Hint = "不要写入涉密内容本身。")] string Reason
+        [FormField("理由", MaxLength = 500, Hint = "请勿写入涉密内容本身。")] string Reason
     ) : IRequest, IHasReason;
 
     public override Task<bool> IsOffered(Publication entity, UnitOfWork work) => Task.FromResult(entity.FellOn is null);

@@ -82,7 +82,7 @@ internal sealed class Publication : IStateful<PublicationState>
     public DateOnly PenalisedOn() => FirstDecidedOn ?? DecidedOn;
 
     /// <summary>Refuses further publication once the decision has been undone; null while it is in force.</summary>
-    public Refusal? CheckStillInForce() => FellOn is null ? null : Refusal.Of("decision-fell", $"{FallReason}不得再公开或者使用（《行政处罚法》第四十八条）。");
+    public Refusal? CheckStillInForce() => FellOn is null ? null : Refusal.Of("decision-fell", $"{FallReason}不得再公开或使用（《行政处罚法》第四十八条）。");
 
     /// <summary>Refuses to publish or use a decision that has a hold; null without one.</summary>
     public static Refusal? CheckNotHeld(string? hold) => hold is null ? null : Refusal.Of("decision-held", $"该决定暂停公开和使用。{hold}");

@@ -15,7 +15,7 @@ internal sealed class PublicationSet(InsightDb db) : IStoredDataset
         Measures =
         [
             Measure.Count<Row>("count", "应公开的决定", "件", "处罚决定，不含依法不予公开的和公开前已被撤销的", _ => true),
-            Measure.Rate<Row>("in-time-rate", "公开及时率", "在法定期限内公开的处罚决定 ÷ 已公开或者公开期限已过的处罚决定", row => row.InTime),
+            Measure.Rate<Row>("in-time-rate", "公开及时率", "在法定期限内公开的处罚决定 ÷ 已公开或公开期限已过的处罚决定", row => row.InTime),
         ],
     };
 

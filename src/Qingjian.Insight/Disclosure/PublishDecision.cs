@@ -12,7 +12,7 @@ internal sealed class PublishDecision(InsightDb db, IDecisions decisions) : Enti
 
     internal sealed record Done(string Id, DateTimeOffset PublishedAt, string Sha256);
 
-    public static readonly Refusal CaseOutOfScope = Refusal.Of("no-decision", "这份决定所属的案件不在您的管辖范围内，不能由您公开。");
+    public static readonly Refusal CaseOutOfScope = Refusal.Of("no-decision", "该决定所属的案件不在您的管辖范围内，不能由您公开。");
 
     public static readonly Refusal DecisionReplaced = Refusal.Of("decision-replaced", "本案已经另行作出决定，请使用新的决定（《行政处罚法》第四十八条）。");
 

@@ -19,7 +19,7 @@ internal sealed class AmendDrill(InsightDb db, DrillForm form) : EntityAction<Dr
             return why;
         var scores = await db.Set<DrillScore>().AsNoTracking().Where(score => score.DrillId == entity.Id).ToListAsync(work.Cancellation);
         if (scores.Find(score => !entity.Items.Any(item => item.Title == score.Item && item.Measure is null && item.Most >= score.Score)) is { } lost)
-            return Refusal.OfField("drill-scored", "items", $"“{lost.Item}”已经录入了成绩，不能删除、改名或者把满分改到成绩以下。请先清除这些成绩。");
+            return Refusal.OfField("drill-scored", "items", $"“{lost.Item}”已经录入了成绩，不能删除、改名或将满分调至低于已录成绩。请先清除这些成绩。");
         work.AddHistory($"修改方案，{entity.Participants.Count}人参加").AddEvidenceDetail(entity.Items);
         return null;
     }

@@ -14,7 +14,7 @@ internal sealed class CloseDrill(InsightDb db, RankDrill rank) : EntityAction<Dr
     public override Task<Refusal?> Guard(Drill entity, UnitOfWork work) =>
         Task.FromResult(
             work.Today < entity.ToDay
-                ? Refusal.Of("drill-running", $"活动到{BeijingTime.InChinese(entity.ToDay)}结束。要提前结束，请先修改方案中的日期。")
+                ? Refusal.Of("drill-running", $"活动到{BeijingTime.InChinese(entity.ToDay)}结束。如需提前结束，请先修改方案中的日期。")
                 : null
         );
 

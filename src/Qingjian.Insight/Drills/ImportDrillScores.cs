@@ -27,17 +27,14 @@ internal sealed class ImportDrillScores(InsightDb db, LiveSignals live) : IImpor
         var drills = await ListRunningDrills(ct);
         return
         [
-            new(ActivityColumn, "进行中的活动的名称。只有一项活动时可以不填；不填的与上一行相同。", Example: drills.FirstOrDefault()?.Title ?? "", Width: 28)
+            new(ActivityColumn, "进行中的活动的名称。只有一项活动时可以不填；不填时与上一行相同。", Example: drills.FirstOrDefault()?.Title ?? "", Width: 28)
             {
                 Also = ["活动名称"],
             },
             new(PersonColumn, "参加人员的姓名。", Required: true, Width: 12) { Also = ["参赛人员", "选手", "人员"] },
             new(UnitColumn, "所在机构的简称；有同名人员时必填。", Width: 18) { Also = ["所在单位", "机构", "代表队"] },
             .. ListManualItems(drills)
-                .Select(title => new TemplateColumn(title, "这一项的成绩；没有参加的不填，或者写缺考。", Width: 14)
-                {
-                    Also = [$"{title}成绩", $"{title}得分"],
-                }),
+                .Select(title => new TemplateColumn(title, "该项的成绩；未参加的留空，或写缺考。", Width: 14) { Also = [$"{title}成绩", $"{title}得分"] }),
         ];
     }
 
@@ -56,8 +53,8 @@ internal sealed class ImportDrillScores(InsightDb db, LiveSignals live) : IImpor
             if (cells.Optional(ActivityColumn) is { } drillTitle)
                 drill = drills.FindAll(each => UserInput.NameKey(each.Title) == UserInput.NameKey(drillTitle)) is [var one] ? one : null;
             if (drill is null)
-                cells.AddFault(ActivityColumn, "请写明一项进行中的活动的全名；有同名活动的，请先修改其中一项的名称。");
-            cells.ReportFilled(ActivityColumn, drill?.Title, "没有填写，取上一行的或者唯一的活动。");
+                cells.AddFault(ActivityColumn, "请填写一项进行中的活动的全名；如有同名活动，请先修改其中一项的名称。");
+            cells.ReportFilled(ActivityColumn, drill?.Title, "未填写，取上一行的或唯一的活动。");
             var person = drill is null ? null : FindParticipant(drill, cells);
             var scores = person is null ? [] : ReadNewScores(drill!, person, columns.Skip(OwnColumns.Count), cells, storedScores);
             if (cells.IsGood)
@@ -106,11 +103,11 @@ internal sealed class ImportDrillScores(InsightDb db, LiveSignals live) : IImpor
             return person;
         }
         if (namesakes.Count == 0)
-            cells.AddFault(PersonColumn, "参加人员中没有这个人，请核对姓名。");
+            cells.AddFault(PersonColumn, "参加人员中没有此人，请核对姓名。");
         else
             cells.AddFault(
                 UnitColumn,
-                $"叫这个名字的参加人员在{string.Join('、', namesakes.Select(one => one.Unit))}，请照此写明单位；同一单位同名的请在活动页面录入。"
+                $"该姓名的参加人员在{string.Join('、', namesakes.Select(one => one.Unit))}，请据此填写单位；如同一单位有同名人员，请在活动页面录入。"
             );
         return null;
     }
@@ -129,7 +126,7 @@ internal sealed class ImportDrillScores(InsightDb db, LiveSignals live) : IImpor
             if (AbsenceWords.Contains(cells.AsTyped(title)) || cells.Number(title) is not { } score)
                 continue;
             if (drill.Items.FirstOrDefault(each => each.Title == title && each.Measure is null) is not { } item)
-                cells.AddFault(title, $"“{drill.Title}”没有这个项目，请清空这一格。");
+                cells.AddFault(title, $"“{drill.Title}”没有该项目，请清空该单元格。");
             else if (DrillScore.ValidateScore(item, person.Id, score, db.Caller) is { } unfit)
                 cells.AddFault(title, unfit.Message);
             else if (!storedScores.TryGetValue((drill.Id, person.Id, title), out var storedScore))
@@ -143,10 +140,10 @@ internal sealed class ImportDrillScores(InsightDb db, LiveSignals live) : IImpor
                     }
                 );
             else if (storedScore != score)
-                cells.AddFault(title, $"已经录入了{Gauge.FormatNumber(storedScore)}分；要更正，请在活动页面录入。");
+                cells.AddFault(title, $"已经录入了{Gauge.FormatNumber(storedScore)}分；如需更正，请在活动页面录入。");
         }
         if (scores.Count == 0 && cells.IsGood)
-            cells.MarkKnown(PersonColumn, "这一行没有新的成绩，不需要导入。");
+            cells.MarkKnown(PersonColumn, "该行没有新的成绩，无需导入。");
         return scores;
     }
 }

@@ -23,7 +23,7 @@ internal static class BlindSpots
                 {
                     Warning =
                         cases == 0
-                            ? $"超标和举报{signals}件，没有立案"
+                            ? $"超标和举报{signals}件，未立案"
                             : $"超标和举报{signals}件，立案{cases}件；按总体的比例约为{Math.Round((decimal)signals * allCases / allSignals)}件",
                 };
         return table with { Lines = [.. lines] };

@@ -67,7 +67,7 @@ internal sealed class DrawUpSheet(MeasureCalculator calculator, EvaluationLaw la
             ],
             rules,
             gauges.Exists(gauge => gauge.Known is not null)
-                ? $"{FirstDays.DescribeOpening(await db.FindFirstDay(ct) ?? db.Today)}，此前只有导入和补登的记录。没有数据的时间不算作0，缺得多的指标不与上期比较。"
+                ? $"{FirstDays.DescribeOpening(await db.FindFirstDay(ct) ?? db.Today)}，此前只有导入和补登的记录。没有数据的时间不按0计，数据缺失较多的指标不与上期比较。"
                 : null
         );
 

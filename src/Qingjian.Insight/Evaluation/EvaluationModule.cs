@@ -16,7 +16,7 @@ internal static class EvaluationModule
             .AddSingleton<ImprovementFigures>();
         services
             .AddWorkflow<InsightDb, ConcludedEvaluation>(EvaluationStateMachine.Table)
-            .Corrects<ConcludedEvaluation>(it => it.NotCorrected("结论和当时的指标一起存档。写错的请作废后重新作出。").WithdrawnBy("withdraw"))
+            .Corrects<ConcludedEvaluation>(it => it.NotCorrected("结论和当时的指标一起存档。如有错误，请作废后重新作出。").WithdrawnBy("withdraw"))
             .AddWorkflow<InsightDb, Improvement>(ImprovementStateMachine.Table)
             .Corrects<Improvement>(it =>
                 it.RequiresAny(Permission.ApproveReports)

@@ -45,7 +45,7 @@ internal sealed record Gauge(
 
     public static string DescribeFormula(MeasureHead head, CountedCell cell) =>
         cell.Value is null
-            ? "没有可以计算的记录"
+            ? "没有可计算的记录"
             : head.How switch
             {
                 Aggregate.Count => $"{cell.Rows}条记录",

@@ -52,7 +52,7 @@ internal sealed class IntegrityHints(MeasureCalculator calculator, EvaluationLaw
                 "多次检查同一企业",
                 pair.Members[0].Name,
                 $"{pair.Members[1].Name}的{visits}次检查中参加了{officerVisits}次",
-                "可能是分工固定或者人手有限，可以考虑轮换检查人员。",
+                "可能是分工固定或人手有限，可以考虑轮换检查人员。",
                 pairs.CountCells(pair)[0]
             );
     }
@@ -69,7 +69,7 @@ internal sealed class IntegrityHints(MeasureCalculator calculator, EvaluationLaw
                 "裁量集中在一端",
                 pair.Members[0].Name,
                 $"承办的{fines}件罚款决定中有{atEnd}件在{pair.Members[1].Name}",
-                "可能是案情相近，可以抽看几份案卷的裁量理由。",
+                "可能是案情相近，可以抽查部分案卷的裁量理由。",
                 pairs.CountCells(pair)[0]
             );
     }

@@ -12,7 +12,7 @@ internal static class SheetLines
         ["measure"] = new("指标", line => line.Measure, 22),
         ["value"] = new("数值", line => line.Value, 14),
         ["unit"] = new("单位", line => line.Unit, 8),
-        ["compared"] = new("上期或者参照", line => line.Compared, 14),
+        ["compared"] = new("上期或参照", line => line.Compared, 14),
         ["note"] = new("说明", line => line.Note, 70),
     };
 

@@ -50,13 +50,13 @@ internal static class FollowActions
         await using var scope = scopes.AsSystem();
         var services = scope.ServiceProvider;
         if (installation.Value.Address.Length == 0 || !await services.GetRequiredService<PublicMail>().IsAvailable(ct))
-            return Refusal.Of("follow-no-mail", "现在不能用邮件关注，请改用订阅地址。");
+            return Refusal.Of("follow-no-mail", "暂不支持邮件关注，请改用订阅地址。");
         if (await sources.ListInScope(request.EnterpriseId, request.Division, ct) is not [var firstSource, ..])
             return Refusal.NotFound;
         var (db, box) = (services.GetRequiredService<InsightDb>(), services.GetRequiredService<SecretBox>());
         var unconfirmed = await db.Follows.AsNoTracking().Where(f => f.ConfirmedAt == null).Select(f => f.SealedAddress).ToListAsync(ct);
         if (unconfirmed.Count >= MaxUnconfirmed)
-            return Refusal.Of("follow-many", "现在申请的人太多，请过一天再试，或者改用订阅地址。");
+            return Refusal.Of("follow-many", "当前申请人数过多，请一天后再试，或改用订阅地址。");
         // Excess requests get the normal response, because a refusal would reveal that the address is known.
         if (unconfirmed.Count(each => box.Open(each) == address) >= MaxPerAddress)
             return null;
@@ -119,5 +119,5 @@ internal static class FollowActions
         scope.ServiceProvider.GetRequiredService<InsightDb>().Follows.SingleOrDefaultAsync(f => f.Code == code, ct);
 
     private static Refusal RefuseUnknownLink() =>
-        Refusal.Of("follow-unknown", "这个链接已经失效：关注已经取消，或者24小时内没有确认。可以重新申请。").WithStatus(404);
+        Refusal.Of("follow-unknown", "该链接已经失效：关注已经取消，或24小时内未确认。可以重新申请。").WithStatus(404);
 }

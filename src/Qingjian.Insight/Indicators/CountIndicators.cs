@@ -16,7 +16,7 @@ internal sealed class CountIndicators(IndicatorLaw law, Counter counter, IDivisi
         // The latest plan that had begun by the year, and the one before it.
         var begunPlans = allPlans.Where(plan => plan.From.Year <= year).Take(2).ToList();
         if (year > today.Year || (begunPlans.Count == 0 && allPlans.Count > 0 && year < today.Year))
-            return Refusal.OfField("indicator-year", "year", "这一年还没有开始，或者早于所有规划，请另选一年。");
+            return Refusal.OfField("indicator-year", "year", "该年度尚未开始，或早于所有规划，请另选一年。");
         if (!divisions.ResolveArea(caller.Current, scope.Division).Try(out _, out var why))
             return why;
         var (lastDay, plans) = (year == today.Year ? today : new(year, 12, 31), new List<ReadIndicators.Plan>());
@@ -61,7 +61,7 @@ internal sealed class CountIndicators(IndicatorLaw law, Counter counter, IDivisi
         if (indicator.Dataset is not { } dataset)
             return reading;
         if (indicator.Span is IndicatorSpan.Standing && lastDay != today)
-            return reading with { Definition = "这项指标按今天的现状统计，没有以往年度的数值" };
+            return reading with { Definition = "该项指标按今天的现状统计，没有以往年度的数值" };
         if (!(await counter.Select(dataset, question, ct)).Try(out var selection, out var why) || !selection.Table().Try(out var table, out why))
             return reading with { Definition = why.Message };
 
@@ -123,7 +123,7 @@ internal sealed class CountIndicators(IndicatorLaw law, Counter counter, IDivisi
         return reading with
         {
             Forecast = ProjectTo(new(today.Year + 1, 1, 1)),
-            ForecastBy = knownDays is null ? "按规划期开始以来的日均进度估计" : "按有数据的时间的日均进度估计，不含没有数据的时间",
+            ForecastBy = knownDays is null ? "按规划期开始以来的日均进度估计" : "按有数据期间的日均进度估计，不含无数据的期间",
             Standing = !met && ProjectTo(first.AddYears(plan.PlanYears)) >= indicator.Target ? IndicatorStanding.OnCourse : reading.Standing,
         };
     }

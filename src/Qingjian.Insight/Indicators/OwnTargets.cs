@@ -7,6 +7,6 @@ internal sealed class OwnTargets(IndicatorLaw law) : IOpeningSource
 {
     public Task<IReadOnlyList<OpeningPart>> Read(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<OpeningPart>>([
-            new(OpeningStep.Law, 1, 1, "项", law.HasOwn ? "已导入本单位的规划指标" : "没有设规划指标（可以不设）", "/local-rules", Permission.ConfirmRules, []),
+            new(OpeningStep.Law, 1, 1, "项", law.HasOwn ? "已导入本单位的规划指标" : "未设置规划指标（可不设）", "/local-rules", Permission.ConfirmRules, []),
         ]);
 }

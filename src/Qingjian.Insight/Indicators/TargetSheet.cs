@@ -54,9 +54,9 @@ internal sealed class TargetSheet(IndicatorLaw law) : IRuleSheet
         {
             var name = cells.RequireLine(NameColumn, 60);
             if (name.Length > 0 && indicators.Exists(each => each.Name == name))
-                cells.AddFault(NameColumn, "上面已经有这项指标。");
+                cells.AddFault(NameColumn, "该项指标与上方重复。");
             if (cells.Text(BindingColumn).Length == 0)
-                cells.AddFault(BindingColumn, "请填写约束性或者预期性。");
+                cells.AddFault(BindingColumn, "请填写约束性或预期性。");
             var countedAs = FindCountingMethod(cells, name);
             var (target, unit) = ParseTarget(cells, countedAs);
             indicators.Add(
@@ -98,11 +98,11 @@ internal sealed class TargetSheet(IndicatorLaw law) : IRuleSheet
                 || typed.StartsWith('不') && bounds.Lower is null
                 || target <= 0
             )
-                cells.AddFault(Target, "目标值应当是一个大于0、至少要达到的数；上限和范围不能作为目标。");
+                cells.AddFault(Target, "目标值应当是大于0的最低目标值；上限和范围不能作为目标。");
             else if (countedAs is not null && unit.Length > 0 && unit != countedAs.Unit)
-                cells.AddFault(UnitColumn, $"这一项按“{countedAs.Unit}”统计，请把目标值换算成这个单位。");
+                cells.AddFault(UnitColumn, $"该项按“{countedAs.Unit}”统计，请将目标值换算成该单位。");
             else if (bounds.Unit.Length > 0 && UserInput.ToHalfWidth(bounds.Unit) != unit)
-                cells.AddFault(UnitColumn, $"单位是{unit}，目标值后面却写着{bounds.Unit}，请核对。");
+                cells.AddFault(UnitColumn, $"单位是{unit}，但目标值后注明的是{bounds.Unit}，请核对。");
             else if (countedAs?.Unit == "%" && (target > 100 || (target <= 1 && !typed.EndsWith('%'))))
                 cells.AddFault(Target, "请填写百分数，如95；表格软件可能去掉了百分号。");
             else if (countedAs is null && unit.Length == 0)

@@ -9,7 +9,7 @@ internal static class DraftLetter
     internal sealed record Request(
         [FormField<JointLetter>(Example = "例如：演示市发展和改革委员会")] string Recipient,
         [FormField<JointLetter>] string Measures,
-        [FormField<JointLetter>(Hint = "规定这项措施的法律、法规或者失信惩戒措施清单的条目。")] string Basis,
+        [FormField<JointLetter>(Hint = "规定该项措施的法律、法规或失信惩戒措施清单的条目。")] string Basis,
         [FormField("请对方回复的期限")] DateOnly ReplyBy
     );
 

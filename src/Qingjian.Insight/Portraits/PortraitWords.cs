@@ -73,9 +73,9 @@ internal sealed class PortraitWords(PortraitKind kind, IReadOnlyList<TraitValues
         var likenessText =
             shared.Count > 0 ? $"都是{string.Join('、', shared)}"
             : alike.Count > 0 ? $"{string.Join('、', alike.Take(3).Select(GetTitle))}相近"
-            : "没有很相近的方面";
+            : "无明显相近的方面";
         var widest = gaps.MaxBy(each => Math.Abs(each.Gap));
-        return Math.Abs(widest.Gap) > StandOutDistance ? $"{likenessText}；它的{GetTitle(widest.At)}更{(widest.Gap > 0 ? "高" : "低")}。" : $"{likenessText}。";
+        return Math.Abs(widest.Gap) > StandOutDistance ? $"{likenessText}；其{GetTitle(widest.At)}更{(widest.Gap > 0 ? "高" : "低")}。" : $"{likenessText}。";
     }
 
     // Counts and rates must differ by two standard errors; other numbers by half of the earlier value.

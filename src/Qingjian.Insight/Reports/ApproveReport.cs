@@ -5,9 +5,7 @@ internal sealed class ApproveReport(InsightDb db) : EntityAction<Report, Opinion
 {
     public override Task<Refusal?> Guard(Report entity, UnitOfWork work) =>
         Task.FromResult(
-            !work.Caller.IsAmong(entity.Writers)
-                ? entity.CheckComplete()
-                : Refusal.OfCaller("own-report", "报告不能由编制人或者提交人自己审批，请由另一人审批。")
+            !work.Caller.IsAmong(entity.Writers) ? entity.CheckComplete() : Refusal.OfCaller("own-report", "报告不能由编制人或提交人自己审批，请由另一人审批。")
         );
 
     public override Task<Refusal?> Execute(Report entity, Opinion request, UnitOfWork work)

@@ -75,7 +75,7 @@ internal sealed class Report : IStateful<ReportState>
                     {
                         ReportState.Draft => "点击“重新统计”。",
                         ReportState.Submitted => "退回修改，并重新统计。",
-                        _ => "点击列表上方的“编制报告”，重新编制这一期。",
+                        _ => "点击列表上方的“编制报告”，重新编制该期。",
                     }
             )
             : null;

@@ -14,8 +14,8 @@ internal static class RaiseDoubt
     /// <param name="Text">What is wrong with it.</param>
     internal sealed record Request(
         string EnterpriseId,
-        [FormField("哪个数据", MaxLength = 100)] string Figure,
-        [FormField("哪里有误", MaxLength = 500, Hint = "不需要填写姓名和电话")] string Text
+        [FormField("有误的数据", MaxLength = 100)] string Figure,
+        [FormField("错误说明", MaxLength = 500, Hint = "无需填写姓名和电话")] string Text
     );
 
     /// <param name="Code">The code for looking up the answer later.</param>
@@ -52,7 +52,7 @@ internal static class RaiseDoubt
         var services = scope.ServiceProvider;
         var db = services.GetRequiredService<InsightDb>();
         if (await db.Doubts.CountAsync(d => d.EnterpriseId == page.Id && d.State == DoubtState.Raised, ct) >= MaxOpenDoubts)
-            return Refusal.Of("doubt-many", $"对这家企业的数据已有{MaxOpenDoubts}条质疑正在处理，请过几天再来看答复。");
+            return Refusal.Of("doubt-many", $"对该企业的数据已有{MaxOpenDoubts}条质疑正在处理，请几天后查看答复。");
         var source = (await services.GetRequiredService<ISources>().FindEnterprise(page.Id, ct))!;
         var doubt = new FigureDoubt
         {

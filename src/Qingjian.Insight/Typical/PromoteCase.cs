@@ -21,7 +21,7 @@ internal static class PromoteCase
         if (!(await source.LoadDecision(id, ct)).Try(out var decision, out var why))
             return why;
         if (await db.Set<TypicalCase>().AnyAsync(t => t.PublicationId == id, ct))
-            return Refusal.Of("typical-exists", "这份决定已经编为典型案例，请在典型案例中修改。");
+            return Refusal.Of("typical-exists", "该决定已经编为典型案例，请在典型案例中修改。");
         if (FormFields.Validate(request) is { } fault)
             return fault;
         var typical = new TypicalCase

@@ -6,7 +6,7 @@ namespace Qingjian.Insight.Typical;
 /// <summary>提交审定: a person has compared the original with the masked text. The submitted text is published word for word.</summary>
 internal sealed class SubmitTypical(TypicalSource source) : TypicalAction<SubmitTypical.Request>(source)
 {
-    internal sealed record Request(long Version, [FormField("已逐项核对脱敏前后的文本", Hint = "简称、商标等仍能认出当事人的文字，请先改写。")] bool Compared)
+    internal sealed record Request(long Version, [FormField("已逐项核对脱敏前后的文本", Hint = "简称、商标等仍可识别当事人的文字，请先改写。")] bool Compared)
         : IRequest;
 
     public override async Task<Refusal?> Guard(TypicalCase entity, UnitOfWork work) =>

@@ -10,7 +10,7 @@ internal sealed class RenameYearly(InsightDb db) : EntityAction<YearlyReport, st
     {
         if (entity.PublishedOn is not null)
             await WithdrawYearly.TakeDown(entity, db, work.Cancellation);
-        work.WithReason($"年报只统计了本地区，却署名{entity.Agency}。已改为{ask}，请重新提交批准。");
+        work.WithReason($"年报只统计了本地区，但署名为{entity.Agency}。已改为{ask}，请重新提交批准。");
         entity.Agency = ask;
         return null;
     }

@@ -6,7 +6,7 @@ namespace Qingjian.Insight.Yearly;
 
 internal static class YearlyStateMachine
 {
-    private const string NoBatchReason = "每份年报有自己的内容，请逐份办理。";
+    private const string NoBatchReason = "各份年报的内容不同，请逐份办理。";
 
     public static readonly StateMachine<YearlyReport, YearlyState> Table = new StateMachine<YearlyReport, YearlyState>(YearlyReport.Type, YearlyReport.KindName)
         .UserAction<FillYearly, FillYearly.Request>("fill", "填写数字", Permission.Publish, From(Draft))
@@ -42,11 +42,11 @@ internal static class MakeYearly
     {
         var division = db.Caller.DivisionCode;
         if (request.Year > db.Today.Year)
-            return Refusal.OfField("yearly-early", "year", "这一年还没有开始，请核对年度。");
+            return Refusal.OfField("yearly-early", "year", "该年度尚未开始，请核对年度。");
         if (await db.Set<YearlyReport>().AnyAsync(one => one.Division == division && one.Year == request.Year, ct))
-            return Refusal.OfField("yearly-twice", "year", "这一年的年报已经编制，请在列表里打开它。");
+            return Refusal.OfField("yearly-twice", "year", "该年度的年报已经编制，请在列表中打开。");
         if (await agencies.FindForDivision(division, ct) is null)
-            return Refusal.Of("yearly-no-agency", "还没有登记本机关，请管理员先在开通向导里登记。");
+            return Refusal.Of("yearly-no-agency", "尚未登记本机关，请管理员先在开通向导中登记。");
         var report = new YearlyReport
         {
             Id = NewId.Make(),
@@ -79,12 +79,12 @@ internal sealed class FillYearly(CountYear count) : EntityAction<YearlyReport, F
         var editable = entity.AllFigures().Where(figure => figure.Parts.Count == 0).ToDictionary(figure => figure.Key);
         foreach (var (key, value) in request.Figures)
             if (!editable.TryGetValue(key, out var figure))
-                return Refusal.Of("yearly-figure", "年报里没有这个可以填写的数字，请刷新后重新填写。");
+                return Refusal.Of("yearly-figure", "年报中没有该填写项，请刷新后重新填写。");
             else if (value > MaxValue || value + (figure.Counted ?? 0) < 0 || value != Math.Round(value, figure.Money ? 2 : 0))
                 return Refusal.Of("yearly-figure", $"“{figure.Title}”应当是{(figure.Money ? "精确到分的金额" : "整数")}，增减以后不小于0，请改正。");
         var isAdjusted = request.Figures.Any(each => each.Value != 0 && editable[each.Key].Counted is not null);
         if (isAdjusted && UserInput.Optional(request.TypedNote) is null)
-            return Refusal.OfField("yearly-note", "typedNote", "增减了系统统计的数字，请写明理由；这句话印在年报里。");
+            return Refusal.OfField("yearly-note", "typedNote", "增减了系统统计的数字，请填写理由；该理由将载入年报。");
         entity.TypedNote = isAdjusted ? UserInput.Line(request.TypedNote) : null;
         entity.Tables = [.. entity.Tables.Select(table => table with { Figures = [.. table.Figures.Select(WithEnteredValue)] })];
         var enteredTexts = request.Figures.Where(each => each.Value != 0).Select(each => $"{editable[each.Key].Title}{UserInput.TrimZeros(each.Value)}");
@@ -136,15 +136,15 @@ internal sealed class SubmitYearly(CountYear count) : EntityAction<YearlyReport,
 {
     private static readonly Rule<(YearlyReport Report, DateOnly Today)>[] Rules =
     [
-        new("yearly-early", "年度已经结束", "", it => it.Today.Year <= it.Report.Year, "这一年还没有结束。草稿可以先看，1月1日以后重新统计再提交。"),
+        new("yearly-early", "年度已经结束", "", it => it.Today.Year <= it.Report.Year, "该年度尚未结束。可先查看草稿，1月1日以后重新统计再提交。"),
         new("yearly-blank", "数字都已填写", "", it =>
             it.Report.AllFigures().Count(figure => figure.IsBlank()) is > 0 and var blank
-                ? $"还有{blank}个数字本系统没有记录。请点“填写数字”，没有发生的填0。"
+                ? $"还有{blank}个数字本系统没有记录。请点击“填写数字”，未发生的填0。"
                 : null
         ),
         new("yearly-sum", "两种程序之和等于合计", "", it =>
             (it.Report.ValueOf("summary") + it.Report.ValueOf("ordinary"), it.Report.ValueOf("penalties")) is var (both, all) && both != all
-                ? $"简易程序和普通程序共{both:0}宗，各种处罚的合计却是{all:0}宗。请点“填写数字”，两处一起增减。"
+                ? $"简易程序和普通程序共{both:0}宗，但各种处罚的合计为{all:0}宗。请点击“填写数字”，同时调整两处数字。"
                 : null
         ),
     ];
@@ -161,7 +161,7 @@ internal sealed class SubmitYearly(CountYear count) : EntityAction<YearlyReport,
                 .Select(figure => figure.Counted)
                 .SequenceEqual(entity.AllFigures().Select(figure => figure.Counted))
         )
-            return Refusal.Of("yearly-stale", "统计以后，这一年的记录有了变动。请点“重新统计”，核对后再提交。");
+            return Refusal.Of("yearly-stale", "统计以后，该年度的记录发生变动。请点击“重新统计”，核对后再提交。");
         entity.SubmittedBy = work.Caller.PersonId;
         return null;
     }
@@ -172,7 +172,7 @@ internal sealed class PublishYearly(InsightDb db) : EntityAction<YearlyReport, E
 {
     private static readonly Rule<(YearlyReport Report, Caller Caller)>[] Rules =
     [
-        new("yearly-own", "批准的不是提交的人", "", it => it.Caller.Is(it.Report.SubmittedBy), "这份年报是您提交的，请由局领导或者另一位负责人批准。")
+        new("yearly-own", "批准的不是提交的人", "", it => it.Caller.Is(it.Report.SubmittedBy), "该年报是您提交的，请由局领导或另一位负责人批准。")
         {
             OfCaller = true,
         },

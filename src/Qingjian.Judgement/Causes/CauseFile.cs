@@ -27,10 +27,10 @@ internal sealed record CauseFile(Rule Rule, IReadOnlyList<CauseEntry> Entries, I
         var entries = node.Records<CauseEntry>("entries");
         foreach (var (at, entry) in entries.Index())
             if (entry.Bases.Count == 0 || entry.Bases.Any(basis => basis.Tiers.Count == 0))
-                node.AddFault($"entries[{at}]", "案由至少要有一条依据，每条依据至少要有一个档次");
+                node.AddFault($"entries[{at}]", "案由至少须有一条依据，每条依据至少须有一个档次");
         var additions = node.Has("additions") ? node.Records<CauseAddition>("additions") : [];
         if (additions.Any(addition => addition.Bases.Any(basis => basis.Tiers.Count == 0)))
-            node.AddFault("additions", "每条依据至少要有一个档次");
+            node.AddFault("additions", "每条依据至少须有一个档次");
         return new(rule, entries, node.Has("left_out") ? node.Records<LeftOutArticle>("left_out") : [])
         {
             Additions = additions,

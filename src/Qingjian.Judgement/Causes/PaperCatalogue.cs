@@ -26,7 +26,7 @@ internal sealed record PaperCatalogue(Rule Rule, IReadOnlyList<PaperKind> Papers
                         var word = item.TextOr("number_word");
                         var itemTemplate = item.TextOr("number_template") ?? template;
                         if (word is not null && itemTemplate is null)
-                            item.AddFault("number_template", "有number_word的文书须有文号格式，写在本条或者文件头");
+                            item.AddFault("number_template", "有number_word的文书须有文号格式，写在本条或文件头");
                         return new PaperKind(
                             item.Text("code"),
                             item.Text("name_zh"),

@@ -285,7 +285,7 @@ public static class Discretion
     private static Outcome<Money> ComputeByFormula(DiscretionTable table, Dictionary<string, decimal?> weights, List<string> lines)
     {
         if (table.Formula is not { } formula)
-            return Refusal.Of("discretion-model", $"裁量表{table.Rule.Id}没有写明公式，请由人员按该表计算并记录");
+            return Refusal.Of("discretion-model", $"裁量表{table.Rule.Id}未写明公式，请由人员按该表计算并记录");
         if (!FineFormula.Compute(formula, weights, table.Min.Yuan, table.Max.Yuan).Try(out var yuan, out var why))
             return why;
         var fine = new Money(yuan);

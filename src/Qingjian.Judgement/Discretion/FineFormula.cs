@@ -34,7 +34,7 @@ internal static class FineFormula
         }
         catch (NCalcException)
         {
-            return RefuseFormula("读不懂，请核对括号和运算符");
+            return RefuseFormula("无法识别，请核对括号和运算符");
         }
         catch (NotSupportedException unsupported)
         {
@@ -42,7 +42,7 @@ internal static class FineFormula
         }
         catch (ArithmeticException)
         {
-            return RefuseFormula("除以了零，或者数值过大");
+            return RefuseFormula("除以了零，或数值过大");
         }
 
         decimal Evaluate(LogicalExpression part) =>

@@ -63,7 +63,7 @@ public sealed record FineRounding(RoundingWay Way, int Unit)
             node.Integer("unit")
         );
         if (!UnitNames.ContainsKey(rule.Unit))
-            node.AddFault("unit", "只能取整到1、10、100、1000或者10000元");
+            node.AddFault("unit", "只能取整到1、10、100、1000或10000元");
         return rule;
     }
 }

@@ -87,9 +87,9 @@ public sealed record LeniencyList(Rule Rule, string Province, IReadOnlyList<Leni
     {
         var kinds = item.Texts("effects");
         if (kinds.Count == 0 || !kinds.All(KindsByWord.ContainsKey))
-            item.AddFault("effects", $"应为{string.Join("、", KindsByWord.Keys)}中的一项或者几项");
+            item.AddFault("effects", $"应为{string.Join("、", KindsByWord.Keys)}中的一项或几项");
         if (item.Items("conditions", required: false).Count == 0)
-            item.AddFault("conditions", "至少要有一项条件");
+            item.AddFault("conditions", "至少须有一项条件");
         return new(
             item.Text("id"),
             item.Text("name_zh"),

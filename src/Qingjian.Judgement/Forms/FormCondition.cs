@@ -30,17 +30,17 @@ public sealed record FormTest(string Item, FormComparison Comparison, string Val
     {
         ArgumentNullException.ThrowIfNull(question);
         if (question.AnswerType is AnswerType.Photo or AnswerType.Note)
-            return $"“{question.Question}”没有可以比较的答案";
+            return $"“{question.Question}”没有可比较的答案";
         if (Comparison == FormComparison.Answered || Other is not null)
             return null;
         if (Value.Length == 0)
-            return $"还没有填写“{question.Question}”与什么比较";
+            return $"尚未填写“{question.Question}”与什么比较";
         var ordered = Comparison != FormComparison.Equal;
         if (Counted || question.AnswerType is AnswerType.Number or AnswerType.Repeat || (ordered && question.AnswerType == AnswerType.Text))
             return FormQuestion.ParseNumber(Value) is null ? $"“{Value}”不是数值" : null;
         if (ordered && !question.IsTime())
             return $"“{question.Question}”的答案不能比大小";
-        return question.ValidateAnswer(Value) is null ? null : $"“{question.Question}”不会有“{Value}”这个答案";
+        return question.ValidateAnswer(Value) is null ? null : $"“{question.Question}”不会有答案“{Value}”";
     }
 
     internal bool Holds(Func<string, (FormQuestion? Question, string Answer)> findAnswer)

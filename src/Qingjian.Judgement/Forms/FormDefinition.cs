@@ -97,7 +97,7 @@ public sealed record FormDefinition(string Id, string Title, string Version, IRe
             if (questions.Any(earlier => earlier.Id == question.Id))
                 item.AddFault("id", $"“{question.Id}”重复");
             if (question.ShownWhen is { } when && questions.All(earlier => earlier.Id != when.Item))
-                item.AddFault("shown_when", $"前面没有“{when.Item}”这一题");
+                item.AddFault("shown_when", $"前面没有“{when.Item}”一题");
             questions.Add(question);
         }
         return new(rule.Id, rule.Title, node.TextOr("version") ?? "", node.Texts("industries"), questions);

@@ -19,15 +19,15 @@ public sealed partial record FormFact(string Label, string Sentence)
     internal IEnumerable<string> ListFlaws()
     {
         if (Label.Length is 0 or > MaxLabelLength || Label.AsSpan().ContainsAny(':', '：'))
-            yield return $"每种情况要有简称，不超过{MaxLabelLength}个字，不带冒号";
+            yield return $"每种情况须有简称，不超过{MaxLabelLength}个字，不带冒号";
         var fixedWords = BlankPattern.Replace(Sentence, "＿");
         if (fixedWords.Length == 0)
             yield return $"请填写“{Label}”写入笔录的语句";
         if (fixedWords.AsSpan().ContainsAny('{', '}'))
-            yield return $"“{Label}”里留给现场填写的空，请写成{{位置}}的样子，名称不超过12个字";
+            yield return $"“{Label}”中供现场填写的空白，请按{{位置}}的格式填写，名称不超过12个字";
         if (fixedWords.Contains('或', StringComparison.Ordinal) || fixedWords.Contains("是否", StringComparison.Ordinal))
             yield return $"“{Label}”的语句带有“或”“是否”，不是确定的事实，请分成几种情况";
         if (FoundFacts.DescribesInspection(fixedWords))
-            yield return $"“{Label}”的语句在文书里接在“你（单位）”后面，请直接写事实，去掉“经检查”“执法人员”等字样";
+            yield return $"“{Label}”的语句在文书中接在“你（单位）”后面，请直接写事实，去掉“经检查”“执法人员”等字样";
     }
 }

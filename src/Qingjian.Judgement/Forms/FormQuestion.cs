@@ -133,7 +133,7 @@ public sealed partial record FormQuestion(
         if (Factor is null)
             return null;
         if (find(Factor) is not { } factor)
-            return $"没有“{Factor}”这个监测因子，请填写HJ 212的因子编码，如a21002";
+            return $"未找到监测因子“{Factor}”，请填写HJ 212的因子编码，如a21002";
         return Unit is null || factor.Unit.Length == 0 || NormaliseUnit(Unit) == NormaliseUnit(factor.Unit)
             ? null
             : $"{factor.Name}的单位应为{factor.Unit}，否则不能与限值比较";
@@ -174,7 +174,7 @@ public sealed partial record FormQuestion(
     public string? ValidateAnswer(string answer) =>
         AnswerType switch
         {
-            AnswerType.YesNoNa when answer is not ("yes" or "no" or "na") => "请答是、否或者不适用。",
+            AnswerType.YesNoNa when answer is not ("yes" or "no" or "na") => "请答是、否或不适用。",
             AnswerType.Choice when !Choices.Contains(answer) => $"请从{string.Join('、', Choices)}中选择。",
             AnswerType.Several when SplitChoices(answer) is var chosen && chosen.Intersect(Choices).Count() < chosen.Length =>
                 $"请从{string.Join('、', Choices)}中选择。",
@@ -208,7 +208,7 @@ public sealed partial record FormQuestion(
         if (AnswerType == AnswerType.Photo)
         {
             if (Key && !hasPhoto)
-                yield return $"“{Question}”还没有照片，请拍照或录像。";
+                yield return $"“{Question}”尚无照片，请拍照或录像。";
         }
         else if (answer.Length == 0)
         {
@@ -220,7 +220,7 @@ public sealed partial record FormQuestion(
         else if (IsFinding(answer))
         {
             if (string.IsNullOrWhiteSpace(given!.Note))
-                yield return $"“{Question}”答为{FormatAnswer(answer)}，请写明所见。";
+                yield return $"“{Question}”答为{FormatAnswer(answer)}，请填写所见。";
             if (EvidenceOnNo && !hasPhoto)
                 yield return $"“{Question}”答为{FormatAnswer(answer)}，请拍照或录像取证。";
         }

@@ -12,13 +12,13 @@ public sealed record FormSentences(RecordPart Part, string? Yes, string? No, str
     internal IEnumerable<(string Field, string Message)> ListFlaws(bool yesOrNo)
     {
         if (yesOrNo && Value is not null)
-            yield return ("says.value", "是否题的语句分别写在答为是、答为否的两处，这里请留空");
+            yield return ("says.value", "是否题的语句分别写在答为是、答为否的两处，此处请留空");
         if (!yesOrNo && (Yes ?? No) is not null)
-            yield return (Yes is null ? "says.no" : "says.yes", "只有是否题才有答为是、答为否的语句，这里请留空");
+            yield return (Yes is null ? "says.no" : "says.yes", "只有是否题才有答为是、答为否的语句，此处请留空");
         if (!yesOrNo && Value?.Contains("{}", StringComparison.Ordinal) == false)
-            yield return ("says.value", "语句里要有{}，作答的内容写在那里");
+            yield return ("says.value", "语句中须有{}，作答内容将填入该处");
         if ((Yes ?? No ?? Value) is null)
-            yield return ("says.part", "还没有写入笔录的语句，请补上");
+            yield return ("says.part", "缺少写入笔录的语句，请补充");
     }
 
     internal static FormSentences Read(LawNode node) =>

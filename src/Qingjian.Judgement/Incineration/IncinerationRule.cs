@@ -120,7 +120,7 @@ public sealed record IncinerationRule(
         var code = item.TextOr("account");
         var account = accounts.Find(each => each.Code == code);
         if (code is not null && account is null)
-            item.AddFault("account", $"没有“{code}”这个时长账户");
+            item.AddFault("account", $"没有“{code}”该时长账户");
         return new(
             item.Text("code"),
             item.Text("name"),

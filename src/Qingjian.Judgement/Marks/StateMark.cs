@@ -34,7 +34,7 @@ public static class StateMark
             return Refusal.OfField(
                 "mark-unknown",
                 "kind",
-                $"{catalogue.Name}的标记规则里没有“{wanted.Code}”这种标记，请从列表中选择：{string.Join('、', catalogue.Marks.Select(mark => mark.Name))}。"
+                $"{catalogue.Name}的标记规则中没有标记“{wanted.Code}”，请从列表中选择：{string.Join('、', catalogue.Marks.Select(mark => mark.Name))}。"
             );
         if (wanted.To <= wanted.From)
             return Refusal.OfField("mark-backwards", "to", "标记的结束时间须晚于开始时间，请核对。");
@@ -42,18 +42,18 @@ public static class StateMark
             return Refusal.OfField(
                 "mark-future",
                 "to",
-                string.Create(CultureInfo.InvariantCulture, $"不能标记尚未发生的时段（现在是{now:M月d日HH:mm}）；请标到现在为止，之后再用“修改”延长。")
+                string.Create(CultureInfo.InvariantCulture, $"不能标记尚未发生的时段（现在是{now:M月d日HH:mm}）；请标记至当前时间，之后再用“修改”延长。")
             );
         if (wanted.To - wanted.From > TimeSpan.FromDays(catalogue.LongestDays))
             return Refusal.OfField("mark-too-long", "to", $"一次标记最长{catalogue.LongestDays}天，请分段标记。");
         if (string.IsNullOrWhiteSpace(wanted.Reason))
-            return Refusal.OfField("mark-reason", "reason", "请写明原因：发生了什么、做了什么。");
+            return Refusal.OfField("mark-reason", "reason", "请填写原因：事件经过和已采取的措施。");
         if (wanted.Reason.Length > MaxReasonLength)
             return Refusal.OfField("mark-reason-long", "reason", $"原因不超过{MaxReasonLength}字，详细材料请作为附件上传。");
         if (kind.Level == MarkLevel.Source && wanted.Factors.Count > 0)
-            return Refusal.OfField("mark-factors", "factors", $"“{kind.Name}”是整台设施的工况，不分因子；请不要选因子。");
+            return Refusal.OfField("mark-factors", "factors", $"“{kind.Name}”是整台设施的工况，不分因子；请勿选因子。");
         if (wanted.Factors.Where(factor => !factors.Contains(factor)).ToList() is { Count: > 0 } unknownFactors)
-            return Refusal.OfField("mark-factor-unknown", "factors", $"该排放口没有监测{string.Join('、', unknownFactors)}，请核对因子。");
+            return Refusal.OfField("mark-factor-unknown", "factors", $"该排放口未监测{string.Join('、', unknownFactors)}，请核对因子。");
         if (kind.ProofNeeded && wanted.Files == 0)
             return Refusal.OfField("mark-proof", "fileIds", $"“{kind.Name}”须附证明材料（检修记录、事故报告、照片等），请上传后再提交。");
         return kind;

@@ -191,7 +191,7 @@ public static class JudgeMeasurement
             if (sample.Oxygen is not (< 21 and var oxygen))
                 return Refusal.Of(
                     "measurement-unconverted",
-                    $"限值针对基准氧含量{VerdictJson.FormatNumber(reference)}%的折算浓度，请补登折算浓度或者实测氧含量。"
+                    $"限值针对基准氧含量{VerdictJson.FormatNumber(reference)}%的折算浓度，请补登折算浓度或实测氧含量。"
                 );
             value = value with { Value = Conversion.ToReferenceOxygen(measured, oxygen, reference) };
         }

@@ -18,7 +18,7 @@ public sealed class SecondReader(Rulebook book, IStatuteShelf shelf)
     public Outcome<PaperReading> Read(string text)
     {
         if (text.Length > MaxLength)
-            return Refusal.Of("paper-too-long", $"一份文书不能超过{MaxLength / 10_000}万字。请一份文书一个文件，并删去附件。");
+            return Refusal.Of("paper-too-long", $"一份文书不能超过{MaxLength / 10_000}万字。请将每份文书单独存为一个文件，并删去附件。");
         var plain = new FlatText(text);
         return PaperHead.KindOf(plain).Try(out var kind, out var why) ? new PaperScan(plain, kind, shelf).Reading : why;
     }

@@ -112,7 +112,7 @@ internal sealed class LawNode(JsonElement element, string file, string at, List<
         }
         catch (JsonException fault)
         {
-            AddFault(name + fault.Path?.TrimStart('$'), "缺少字段、没有这个字段，或者取值不对");
+            AddFault(name + fault.Path?.TrimStart('$'), "缺少字段、没有该字段，或取值不正确");
         }
         return [];
     }

@@ -30,7 +30,7 @@ public sealed record SamplingRule(
     public Refusal? CheckOrder(DateTimeOffset? lastOrder, int emptyBottles, DateTimeOffset now)
     {
         if (emptyBottles <= 0)
-            return Refusal.Of("bottles-full", "留样瓶已全部用完，请先取走样品或者换瓶，再下达留样。");
+            return Refusal.Of("bottles-full", "留样瓶已全部用完，请先取走样品或换瓶，再下达留样。");
         return lastOrder is { } last && now - last < Apart
             ? Refusal.Of("sampled-lately", $"距上次留样指令不足{Apart.TotalMinutes:0}分钟，请在{BeijingTime.ClockOf(last + Apart):HH:mm}之后再下达。")
             : null;

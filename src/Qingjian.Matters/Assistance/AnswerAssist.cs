@@ -18,10 +18,10 @@ internal sealed class AnswerAssist(FileStore files) : EntityAction<AssistRequest
     public override async Task<Refusal?> Execute(AssistRequest entity, Request request, UnitOfWork work)
     {
         if (request.TakenAt > work.Now)
-            return Refusal.OfField("assist-time", "takenAt", "取证时间不能晚于现在。");
+            return Refusal.OfField("assist-time", "takenAt", "取证时间不能晚于当前时间。");
         var found = await files.Find([.. request.FileIds], work.Cancellation);
         if (found.Count < request.FileIds.Distinct().Count())
-            return Refusal.OfField("file-unknown", "fileIds", "有附件没有找到，请重新上传。");
+            return Refusal.OfField("file-unknown", "fileIds", "部分附件未找到，请重新上传。");
         var custody = new Custody(
             request.TakenBy.Trim(),
             request.TakenAt,

@@ -7,7 +7,7 @@ internal static class AskForAssist
     internal sealed record Request(
         string ClueId,
         [FormField("协助单位", Picker = Picker.Unit, MaxLength = 60, Hint = "本局的分局会直接收到待办")] string Helper,
-        [FormField<AssistRequest>(Hint = "查什么、取什么证据。不要写举报人的情况")] string Matter,
+        [FormField<AssistRequest>(Hint = "填写调查事项和所需证据，请勿填写举报人的情况")] string Matter,
         [FormField<AssistRequest>(Code = "assist-due")] DateOnly DueOn,
         [FormField<AssistRequest>] string Contact
     );
@@ -30,7 +30,7 @@ internal static class AskForAssist
         var (agencies, name) = (await officers.ListAgencies(ct), UserInput.NameKey(request.Helper));
         var helper = agencies.FirstOrDefault(each => UserInput.NameKey(each.Name) == name || UserInput.NameKey(each.ShortName) == name);
         if (helper?.Division == db.Caller.DivisionCode)
-            return Refusal.OfField("assist-self", "helper", "这是您自己的单位，请直接调查，或者填写其他单位。");
+            return Refusal.OfField("assist-self", "helper", "所填单位为本单位，请直接调查，或填写其他单位。");
         // A partial name would be taken for an external bureau, and nobody would be notified of the request.
         if (
             helper is null
@@ -39,7 +39,7 @@ internal static class AskForAssist
             )
                 is { } partialMatch
         )
-            return Refusal.OfField("assist-unclear", "helper", $"是“{partialMatch.ShortName}”吗？请写它的名称；是其他单位的，请写全称。");
+            return Refusal.OfField("assist-unclear", "helper", $"如指“{partialMatch.ShortName}”，请填写该名称；如为其他单位，请填写全称。");
 
         var ownAgency = agencies.FirstOrDefault(each => each.Division == db.Caller.DivisionCode);
         var assist = new AssistRequest

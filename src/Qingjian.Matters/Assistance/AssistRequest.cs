@@ -78,11 +78,11 @@ internal sealed class AssistRequest : IStateful<AssistState>, IShared
 
     /// <summary>A refusal when the caller does not speak for the bureau that is asked.</summary>
     public Refusal? CheckIsHelper(Caller caller) =>
-        HelperDivision is null || HelperDivision == caller.DivisionCode ? null : Refusal.OfCaller("not-helper", $"这一步由{Helper}办理。");
+        HelperDivision is null || HelperDivision == caller.DivisionCode ? null : Refusal.OfCaller("not-helper", $"该步骤由{Helper}办理。");
 
     /// <summary>A refusal when the caller belongs to the bureau that is asked: a higher bureau sees the request as its own area's, but is still not the
     /// requester.</summary>
-    public Refusal? CheckIsAsker(Caller caller) => HelperDivision == caller.DivisionCode ? Refusal.OfCaller("not-asker", $"这一步由{Asker}办理。") : null;
+    public Refusal? CheckIsAsker(Caller caller) => HelperDivision == caller.DivisionCode ? Refusal.OfCaller("not-asker", $"该步骤由{Asker}办理。") : null;
 
     private IEnumerable<InboxEntry> InboxEntries()
     {

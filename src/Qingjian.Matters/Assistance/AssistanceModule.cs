@@ -59,7 +59,7 @@ internal static class AssistanceModule
             .AddWorkflow<MattersDb, AssistRequest>(AssistStateMachine.Table)
             .Corrects<AssistRequest>(it =>
                 it.RequiresAny(Permission.HandleTasks)
-                    .NotWhen(x => x.State != AssistState.Asked, "对方已经签收。内容有误的，请撤回后重新发函，或者请求补充。")
+                    .NotWhen(x => x.State != AssistState.Asked, "对方已经签收。如内容有误，请撤回后重新发函，或请求补充。")
                     .Field(x => x.Matter)
                     .Field(x => x.Contact)
                     .Field(x => x.DueOn)

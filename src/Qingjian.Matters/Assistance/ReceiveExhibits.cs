@@ -10,7 +10,7 @@ internal sealed class ReceiveExhibits(FileStore files) : EntityAction<AssistRequ
         List<Exhibit> exhibits = [.. entity.Custodies.SelectMany(custody => custody.Exhibits)];
         foreach (var exhibit in exhibits)
             if (!await files.IsIntact(exhibit.Sha256, work.Cancellation))
-                return Refusal.Of("exhibit-changed", $"“{exhibit.Name}”与交回时的校验码不符，或者已经丢失。请系统管理员从备份恢复后再接收。");
+                return Refusal.Of("exhibit-changed", $"“{exhibit.Name}”与交回时的校验码不符，或已经丢失。请系统管理员从备份恢复后再接收。");
         work.AddHistory($"接收证据{exhibits.Count}件，指纹与交回时一致").AddEvidenceDetail(exhibits);
         return null;
     }

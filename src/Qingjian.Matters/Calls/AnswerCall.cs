@@ -16,10 +16,10 @@ internal static class AnswerCall
         if ((problem ?? call.CheckNotEnded()) is { } refused)
             return refused;
         if (task.NotOfCrew(db.Caller) is null || db.Caller.Is(call.PersonId))
-            return Refusal.Of("call-own", "连线由当班的值班人员、负责派发的人员或者局领导接听。");
+            return Refusal.Of("call-own", "连线由当班的值班人员、负责派发的人员或局领导接听。");
         var fromOther = call.AnswererId is not null && !db.Caller.Is(call.AnswererId);
         if (fromOther && !request.TakeOver)
-            return Refusal.Of("call-answered", $"{call.AnswererName}已经接听。要改由您来的，请按“接替”。");
+            return Refusal.Of("call-answered", $"{call.AnswererName}已经接听。如需改由您接听，请点击“接替”。");
         var historyText = fromOther ? $"接替{call.AnswererName}接听视频连线" : $"接听{call.PersonName}的视频连线";
         var formerAnswererId = call.AnswererId;
         (call.AnswererId, call.AnswererName) = (db.Caller.PersonId, db.Caller.Name);

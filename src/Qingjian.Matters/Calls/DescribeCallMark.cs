@@ -9,7 +9,7 @@ internal static class DescribeCallMark
     internal sealed record Request(
         long Version,
         [FormField("证明内容", Optional = true, Code = "call-note")] string Note,
-        [FormField("撤回的理由", Optional = true, Hint = "标记错了、不作为证据的才填写；清空即恢复。", Code = "call-note")] string? WithdrawnFor = null
+        [FormField("撤回的理由", Optional = true, Hint = "仅在标记有误、不作为证据时填写；清空后恢复。", Code = "call-note")] string? WithdrawnFor = null
     );
 
     public static void Map(RouteGroupBuilder calls) =>
@@ -35,7 +35,7 @@ internal static class DescribeCallMark
         )
             return Refusal.NotFound;
         if (!CanEdit(task, mark, db.Caller))
-            return Refusal.Of("call-of-others", "片段由标记人、承办人或者负责派发的人员说明。");
+            return Refusal.Of("call-of-others", "片段由标记人、承办人或负责派发的人员说明。");
         var (note, withdrawalReason) = (request.Note.Trim(), request.WithdrawnFor?.Trim() is { Length: > 0 } given ? given : null);
         if (mark.Version != request.Version)
             return Refusal.ChangedByOther;

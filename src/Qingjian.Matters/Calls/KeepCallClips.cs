@@ -31,7 +31,7 @@ internal sealed class KeepCallClips(MattersDb db, Workflow<FieldTask> workflow, 
         }
         catch (Exception fault) when (db.Now - mark.At > RecordingRetention && !ct.IsCancellationRequested)
         {
-            await SaveClips(task, mark, [], $"一天之内没能取出录像。{(fault is MediaServerException or DiskReserveException ? fault.Message : "")}", ct);
+            await SaveClips(task, mark, [], $"一天内未能提取录像。{(fault is MediaServerException or DiskReserveException ? fault.Message : "")}", ct);
             return;
         }
         catch (MediaServerException)
@@ -59,17 +59,17 @@ internal sealed class KeepCallClips(MattersDb db, Workflow<FieldTask> workflow, 
     }
 
     private static string? DescribeFault(CallMark mark, List<Piece> pieces) =>
-        pieces.Count == 0 ? "标记前后没有录到内容，没有留下片段。"
-        : pieces.Exists(piece => piece.Facts is null) ? "有的片段不完整，可能放不出来。"
+        pieces.Count == 0 ? "标记前后未录到内容，未保存片段。"
+        : pieces.Exists(piece => piece.Facts is null) ? "部分片段不完整，可能无法播放。"
         : pieces.TrueForAll(piece => piece.Facts!.Width is null) ? "只录到声音，没有画面。请用手机另行拍摄。"
-        : !pieces.Exists(piece => piece.Span.From <= mark.At && mark.At <= piece.Span.To + WriteDelay) ? "标记的那一刻信号中断，只留下了前后的部分。"
+        : !pieces.Exists(piece => piece.Span.From <= mark.At && mark.At <= piece.Span.To + WriteDelay) ? "标记时信号中断，仅保存了前后的片段。"
         : pieces.Count > 1 ? $"录像不连续，分为{pieces.Count}段。"
         : null;
 
     private async Task SaveClips(FieldTask task, CallMark mark, List<Piece> pieces, string? fault, CancellationToken ct)
     {
         (mark.CutAt, mark.Fault) = (db.Now, fault);
-        var work = workflow.BeginChange(task, "video-clip", pieces.Count > 0 ? "留存视频连线的片段" : "视频连线的片段没能留存", ct).WithReason(fault);
+        var work = workflow.BeginChange(task, "video-clip", pieces.Count > 0 ? "留存视频连线的片段" : "视频连线的片段未能留存", ct).WithReason(fault);
         foreach (var (file, span, _) in pieces)
         {
             var clip = new CallClip

@@ -30,7 +30,7 @@ internal static class StartCall
         if (problem is not null)
             return problem;
         if (!(await TaskTime.Load(db, task, law.Rules, ct)).Contains(db.Now))
-            return Refusal.Of("outing-over", $"任务现在是“{task.State.InChinese()}”，不在外出期间，不能视频连线。有事请打电话。");
+            return Refusal.Of("outing-over", $"任务现在是“{task.State.InChinese()}”，不在外出期间，不能视频连线。请电话联系。");
         if (await media.CheckAvailable(ct) is { } unavailableReason)
             return Refusal.Of("media-missing", unavailableReason);
         var me = db.Caller.PersonId;

@@ -38,7 +38,7 @@ internal sealed class VideoCall : IVersioned
     public Refusal? CheckNotEnded() => EndedAt is null ? null : Refusal.Of("call-ended", $"连线已经结束：{Ending}。");
 
     public Refusal? CheckParticipant(Caller caller) =>
-        caller.Is(PersonId) || caller.Is(AnswererId) ? null : Refusal.Of("call-of-others", "这次连线只对发起人和接听人开放。");
+        caller.Is(PersonId) || caller.Is(AnswererId) ? null : Refusal.Of("call-of-others", "本次连线只对发起人和接听人开放。");
 
     public void End(string why, DateTimeOffset at) => (EndedAt, Ending, BeyondFence) = (at, why, null);
 }

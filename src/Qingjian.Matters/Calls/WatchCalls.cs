@@ -34,8 +34,7 @@ internal sealed class WatchCalls(MattersDb db, VideoCalls calls, MediaServer med
     private async Task<string?> FindReasonToEnd(FieldTask task, VideoCall call, bool silent, CancellationToken ct) =>
         silent && db.Now - call.SilentSince >= TimeSpan.FromMinutes(SilentMinutes) ? $"信号中断超过{SilentMinutes}分钟"
         : db.Now - call.StartedAt >= TimeSpan.FromHours(MaxHours) ? $"已满{MaxHours}小时"
-        : !task.Crew.Exists(member => member.PersonId == call.PersonId) || !(await TaskTime.Load(db, task, law.Rules, ct)).Contains(db.Now)
-            ? "任务已结束或者改派"
+        : !task.Crew.Exists(member => member.PersonId == call.PersonId) || !(await TaskTime.Load(db, task, law.Rules, ct)).Contains(db.Now) ? "任务已结束或改派"
         : null;
 
     private async Task<HashSet<string>> ListLiveStreams(CancellationToken ct)

@@ -12,10 +12,10 @@ internal static partial class AddPoints
     private const int SamePlaceMetres = 500;
 
     internal sealed record Request(
-        [FormField("按标签添加企业", Optional = true, Hint = "污染源 › 企业标签中的名称，或者“重点排污单位”")] string? Label = null,
-        [FormField("粘贴点位", MaxLength = 200_000, Optional = true, Hint = "每行一个：名称、经度、纬度，可从表格复制；写企业全称的，连到它的档案")]
+        [FormField("按标签添加企业", Optional = true, Hint = "污染源 › 企业标签中的名称，或“重点排污单位”")] string? Label = null,
+        [FormField("粘贴点位", MaxLength = 200_000, Optional = true, Hint = "每行一个：名称、经度、纬度，可从表格复制；填写企业全称可关联其档案")]
             string? Places = null,
-        [FormField("周边半径（米）", Optional = true, Hint = "把已有点位这个范围内的在产单位也加进来，例如考点周边500米的工地")] int? Around = null,
+        [FormField("周边半径（米）", Optional = true, Hint = "同时添加已有点位周边该范围内的在产单位，例如考点周边500米的工地")] int? Around = null,
         [FormField("检查组", MaxLength = 30, Optional = true)] string? Group = null
     );
 
@@ -57,7 +57,7 @@ internal static partial class AddPoints
                     ? await sources.ListKeyUnitIds(ct)
                     : await db.Segments.Where(each => each.Name == label).Select(each => each.EnterpriseId).ToHashSetAsync(ct);
             if (labelledIds.Count == 0)
-                return Refusal.OfField("campaign-label", "label", "没有企业带这个标签，请核对名称。");
+                return Refusal.OfField("campaign-label", "label", "没有企业带该标签，请核对名称。");
             found.AddRange((await ListOperating(sources, ct)).Where(each => labelledIds.Contains(each.Id)).Select(each => ToPoint(each, near: null)));
         }
         if (!ReadPlaces(request.Places, db.Caller, divisions).Try(out var places, out var unread))
@@ -68,10 +68,10 @@ internal static partial class AddPoints
         if (request.Around is { } metres)
         {
             if (metres is < 50 or > 20_000)
-                return Refusal.OfField("campaign-around", "around", "半径在50到20000米之间。");
+                return Refusal.OfField("campaign-around", "around", "半径应在50到20000米之间。");
             var centres = existingPoints.Where(each => each is { EnterpriseId: null, Longitude: not null, Latitude: not null }).Concat(pasted).ToList();
             if (centres.Count == 0)
-                return Refusal.OfField("campaign-around", "around", "先添加有经纬度的地点，再查找它周边的单位。");
+                return Refusal.OfField("campaign-around", "around", "请先添加有经纬度的地点，再查找周边的单位。");
             found.AddRange(
                 from firm in await ListOperating(sources, ct)
                 where firm is { Longitude: not null, Latitude: not null }
@@ -83,11 +83,11 @@ internal static partial class AddPoints
         if (found.Count == 0)
             return Refusal.Of(
                 "campaign-nothing",
-                request.Around is null ? "没有找到要添加的点位：请选一个标签、粘贴地点，或者填写半径。" : "这个半径内没有登记了坐标的在产单位，可以加大半径。"
+                request.Around is null ? "未找到要添加的点位：请选择一个标签、粘贴地点，或填写半径。" : "该半径内没有登记了坐标的在产单位，可以加大半径。"
             );
         var newPoints = SelectNew(found, existingPoints);
         if (existingPoints.Count + newPoints.Count > MaxPoints)
-            return Refusal.Of("campaign-many", $"一次行动最多{MaxPoints}个点位，这次会达到{existingPoints.Count + newPoints.Count}个，请用条件更窄的标签。");
+            return Refusal.Of("campaign-many", $"一次行动最多{MaxPoints}个点位，本次将达到{existingPoints.Count + newPoints.Count}个，请选择范围更小的标签。");
         foreach (var point in newPoints)
             points.AddNew(point, "add", $"列入{campaign.Title}");
         campaign.Guests = NameList.Of([.. NameList.Split(campaign.Guests), .. newPoints.Select(point => point.Division[..6])]);
@@ -151,7 +151,7 @@ internal static partial class AddPoints
         Outcome<Place> Read(string line)
         {
             if (PointLine().Match(line) is not { Success: true } cells)
-                return Refusal.Of("campaign-place", "要有名称、经度、纬度三项。");
+                return Refusal.Of("campaign-place", "须填写名称、经度、纬度三项。");
             if (
                 !UserInput.ReadDegrees(cells.Groups["east"].Value).Try(out var lon, out var why)
                 || !UserInput.ReadDegrees(cells.Groups["north"].Value).Try(out var lat, out why)

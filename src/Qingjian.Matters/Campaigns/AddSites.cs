@@ -39,7 +39,7 @@ internal sealed class AddSites(ExamRings rings, IDivisions divisions) : EntityAc
             return Refusal.OfField("campaign-places", "places", $"一次行动可以有1到{MaxSites}个考点。");
         var names = existingSites.Select(site => UserInput.NameKey(site.Name)).ToHashSet();
         if (places.Find(place => !names.Add(UserInput.NameKey(place.Name))) is { } duplicate)
-            return Refusal.OfField("campaign-places", "places", $"已经有考点“{duplicate.Name}”；同名的请加上区县或者校区。");
+            return Refusal.OfField("campaign-places", "places", $"已经有考点“{duplicate.Name}”；如有同名，请加上区县或校区。");
         var sites = places.ConvertAll(place => new ExamSite
         {
             Id = NewId.Make(),

@@ -8,7 +8,7 @@ internal static class BeginCampaign
     internal sealed record Request(
         [FormField("类型")] CampaignKind Kind,
         [FormField<Campaign>(Example = "例如：涉挥发性有机物专项执法行动")] string Title,
-        [FormField<Campaign>(Hint = "查什么、依据什么、怎么查")] string Scheme,
+        [FormField<Campaign>(Hint = "检查内容、依据和方式")] string Scheme,
         [FormField<Campaign>] DateOnly From,
         [FormField<Campaign>] DateOnly Until,
         [FormField<Campaign>(Optional = true)] Presence Presence = Presence.OnSite,
@@ -17,7 +17,7 @@ internal static class BeginCampaign
             "检查事项",
             MaxLength = 200,
             Optional = true,
-            Hint = "事项目录里的名称，用顿号隔开；它们的问题进入每份现场检查表",
+            Hint = "事项目录中的名称，用顿号隔开；相关检查项将列入每份现场检查表",
             Example = "例如：大气污染防治、危险废物规范化管理"
         )]
             string? Matters = null
@@ -53,7 +53,7 @@ internal static class BeginCampaign
             .Distinct()
             .ToList();
         if (matters.Contains(null))
-            return Refusal.OfField("campaign-matters", "matters", $"请从事项目录里选：{string.Join('、', catalogue.Select(each => each.Name))}。");
+            return Refusal.OfField("campaign-matters", "matters", $"请从事项目录中选：{string.Join('、', catalogue.Select(each => each.Name))}。");
         var campaign = new Campaign
         {
             Id = NewId.Make(),

@@ -109,10 +109,10 @@ internal sealed class Campaign : IStateful<CampaignState>, IShared, IWithdrawabl
             : Refusal.OfField(
                 "campaign-group",
                 field,
-                Groups.Count == 0 ? "还没有分组，请先编组。" : $"没有这个组，现有：{string.Join("、", Groups.Select(each => each.Name))}。"
+                Groups.Count == 0 ? "尚未分组，请先编组。" : $"未找到该组，现有：{string.Join("、", Groups.Select(each => each.Name))}。"
             );
 
-    public Refusal? CheckApproved() => Approval is null ? Refusal.Of("campaign-unapproved", "还没有登记批准。请先点“登记批准”。") : null;
+    public Refusal? CheckApproved() => Approval is null ? Refusal.Of("campaign-unapproved", "尚未登记批准。请先点击“登记批准”。") : null;
 
     public InboxSummary DescribeForInbox() =>
         new("campaign", "专项行动", Title, BegunBy, State.InChinese(), $"/campaigns/{Id}", [.. EntriesAfterApproval(), .. InboxEntries()]);

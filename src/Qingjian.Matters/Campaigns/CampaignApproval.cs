@@ -21,7 +21,7 @@ internal sealed class StartCampaign : EntityAction<Campaign, EmptyRequest>
             "专项检查已经登记批准",
             "国办发〔2024〕54号",
             it => it.Approval is null && Campaign.InspectionKinds.Contains(it.Kind),
-            "专项检查须经县级以上政府或者实行垂直管理的上一级机关批准。请先点“登记批准”；上级统一部署的，登记部署的文件。"
+            "专项检查须经县级以上政府或实行垂直管理的上一级机关批准。请先点击“登记批准”；上级统一部署的，登记部署的文件。"
         ),
     ];
 
@@ -35,10 +35,10 @@ internal sealed class RecordApproval(IUnits units) : EntityAction<Campaign, Reco
 {
     internal sealed record Request(
         long Version,
-        [FormField("批准机关", MaxLength = 60, Hint = "县级以上政府，或者实行垂直管理的上一级机关")] string By,
+        [FormField("批准机关", MaxLength = 60, Hint = "县级以上政府，或实行垂直管理的上一级机关")] string By,
         [FormField("批准文号", MaxLength = 60)] string Number,
         [FormField("批准日期", NotFuture = true)] DateOnly On,
-        [FormField("是上级统一部署的，不计入本局当年的次数", Optional = true)] bool FromAbove = false
+        [FormField("上级统一部署的检查不计入本局当年的次数", Optional = true)] bool FromAbove = false
     ) : IRequest;
 
     public override async Task<Refusal?> Execute(Campaign entity, Request request, UnitOfWork work)
@@ -46,7 +46,7 @@ internal sealed class RecordApproval(IUnits units) : EntityAction<Campaign, Reco
         if (entity.Filing?.On < request.On)
             return Refusal.OfField("campaign-days", "on", "批准日期晚于已经登记的备案日期，请核对；备案日期有误的，先重新登记备案。");
         if ((await units.LoadBook(work.Cancellation)).Find(request.By, entity.Division) is { Own: true } unit && unit.Division == entity.Division)
-            return Refusal.OfField("campaign-own-approval", "by", "本机关不能批准自己的专项检查。请填写县级以上政府或者上一级机关。");
+            return Refusal.OfField("campaign-own-approval", "by", "本机关不能批准自己的专项检查。请填写县级以上政府或上一级机关。");
         var (previous, now) = (
             entity.Approval,
             entity.Approval = new(UserInput.Line(request.By), UserInput.Line(request.Number), request.On, request.FromAbove, entity.From, entity.Until)
@@ -82,7 +82,7 @@ internal sealed class RecordFiling : EntityAction<Campaign, RecordFiling.Request
 /// <summary>向社会公布: the name, days, approval and this text appear on the public site. Publishing again changes the text.</summary>
 internal sealed class PublishCampaign : EntityAction<Campaign, PublishCampaign.Request>
 {
-    internal sealed record Request(long Version, [FormField("公布的检查范围和内容", MaxLength = 2000, Hint = "不要写企业名单和到场的时间")] string Text)
+    internal sealed record Request(long Version, [FormField("公布的检查范围和内容", MaxLength = 2000, Hint = "请勿填写企业名单和到场的时间")] string Text)
         : IRequest;
 
     public override Task<bool> IsOffered(Campaign entity, UnitOfWork work) => Task.FromResult(entity.Approval is not null);
@@ -103,7 +103,7 @@ internal sealed class UnpublishCampaign : EntityAction<Campaign, ReasonRequest>
     public override Task<bool> IsOffered(Campaign entity, UnitOfWork work) => Task.FromResult(entity.Notice is not null);
 
     public override Task<Refusal?> Guard(Campaign entity, UnitOfWork work) =>
-        Task.FromResult(entity.Notice is null ? Refusal.Of("campaign-unpublished", "这次行动没有公布，不用撤下。") : null);
+        Task.FromResult(entity.Notice is null ? Refusal.Of("campaign-unpublished", "本次行动未公布，无需撤下。") : null);
 
     public override Task<Refusal?> Execute(Campaign entity, ReasonRequest request, UnitOfWork work)
     {

@@ -22,9 +22,9 @@ internal sealed class InviteGuest(MattersDb db, IPostHolders holders) : EntityAc
 {
     internal sealed record Request(
         long Version,
-        [FormField("人员", Hint = "先请安全管理员为他开设“外地参加人员”账号")] string PersonId,
+        [FormField("人员", Hint = "请先由安全管理员为其开设“外地参加人员”账号")] string PersonId,
         [FormField<CampaignGuest>] string Certificate,
-        [FormField<CampaignGuest>(Optional = true, Hint = "他只看到这个组的点位；不选的，看到全部点位")] string? Group = null
+        [FormField<CampaignGuest>(Optional = true, Hint = "该人员仅可查看所选组的点位；不选则可查看全部点位")] string? Group = null
     ) : IRequest;
 
     /// <summary>The guest officers whose post's area lies within the area of the campaign, or contains it.</summary>
@@ -41,7 +41,7 @@ internal sealed class InviteGuest(MattersDb db, IPostHolders holders) : EntityAc
         if (entity.CheckGroup(group, "group") is { } groupRefusal)
             return groupRefusal;
         if ((await ListInvitable(entity, work.Cancellation)).Find(one => one.PersonId == request.PersonId) is not { } person)
-            return Refusal.OfField("guest-unknown", "personId", "请从列表中选择。还没有账号的，请安全管理员开设“外地参加人员”账号。");
+            return Refusal.OfField("guest-unknown", "personId", "请从列表中选择。如尚无账号，请安全管理员开设“外地参加人员”账号。");
         var guest = await db.Set<CampaignGuest>()
             .SingleOrDefaultAsync(one => one.CampaignId == entity.Id && one.PersonId == person.PersonId, work.Cancellation);
         if (guest is null)
@@ -78,7 +78,7 @@ internal sealed class EndGuest(MattersDb db) : EntityAction<Campaign, EndGuest.R
             await db.Set<CampaignGuest>().SingleOrDefaultAsync(one => one.CampaignId == entity.Id && one.PersonId == request.PersonId, work.Cancellation)
             is not { } guest
         )
-            return Refusal.OfField("guest-unknown", "personId", "他不在这次行动的外地人员里，请刷新后重新选择。");
+            return Refusal.OfField("guest-unknown", "personId", "该人员不在本次行动的外地人员中，请刷新后重新选择。");
         db.Remove(guest);
         work.AddHistory($"取消邀请{guest.Unit}{guest.Name}");
         return null;

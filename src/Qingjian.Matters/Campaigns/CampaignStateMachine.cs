@@ -13,14 +13,14 @@ internal static class CampaignStateMachine
         .OneAtATime("每次行动公布的内容不同，请逐个公布。")
         .UserAction<UnpublishCampaign, ReasonRequest>("unpublish", "撤下公布", Permission.Publish, From(Enum.GetValues<CampaignState>()))
         .UserAction<InviteGuest, InviteGuest.Request>("invite", "邀请外地人员", Permission.DispatchTasks, From(CampaignState.Preparing, CampaignState.Running))
-        .OneAtATime("每次行动有自己的分组，请逐个邀请。")
+        .OneAtATime("各次行动的分组不同，请逐个邀请。")
         .UserAction<EndGuest, EndGuest.Request>("end-guest", "取消邀请", Permission.DispatchTasks, From(CampaignState.Preparing, CampaignState.Running))
-        .OneAtATime("每次行动有自己的外地人员，请逐个取消。")
+        .OneAtATime("各次行动的外地人员不同，请逐个取消。")
         .UserAction<ChangeGroups, ChangeGroups.Request>("group", "编组", Permission.DispatchTasks, From(CampaignState.Preparing, CampaignState.Running))
         .UserAction<AddSites, AddSites.Request>("sites", "添加考点", Permission.DispatchTasks, From(CampaignState.Preparing, CampaignState.Running))
-        .OneAtATime("每次行动有自己的考点，请逐个添加。")
+        .OneAtATime("各次行动的考点不同，请逐个添加。")
         .UserAction<SharePoints, SharePoints.Request>("share", "调整点位分组", Permission.DispatchTasks, From(CampaignState.Preparing, CampaignState.Running))
-        .OneAtATime("每次行动有自己的分组，请逐个调整。")
+        .OneAtATime("各次行动的分组不同，请逐个调整。")
         .UserAction<IssueBulletin, IssueBulletin.Request>("bulletin", "编发通报", Permission.DispatchTasks, From(CampaignState.Running, CampaignState.Ended))
         .UserAction<EndCampaign, EndCampaign.Request>("end", "结束", Permission.DispatchTasks, From(CampaignState.Running).To(CampaignState.Ended));
 

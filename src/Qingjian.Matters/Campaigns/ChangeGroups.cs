@@ -11,8 +11,8 @@ internal sealed class ChangeGroups(IOfficers officers, IUnits units) : EntityAct
         [FormField("参加的外部门", MaxLength = 500, Optional = true, Picker = Picker.Units)] string? Partners = null
     ) : IRequest;
 
-    private static readonly Rule<string?> MembersKnown = new("campaign-member", "成员都在人员名录里", "", unknownMember =>
-        unknownMember is null ? null : $"人员名录里没有“{unknownMember}”，请从列表中选择；外单位的，选在“参加的外部门”里。"
+    private static readonly Rule<string?> MembersKnown = new("campaign-member", "成员都在人员名录中", "", unknownMember =>
+        unknownMember is null ? null : $"人员名录中没有“{unknownMember}”，请从列表中选择；外单位人员请在“参加的外部门”中选择。"
     )
     {
         Field = "members",
@@ -61,7 +61,7 @@ internal sealed class SharePoints(MattersDb db) : EntityAction<Campaign, SharePo
         long Version,
         [FormField("调入的检查组", MaxLength = 30)] string To,
         [FormField("点位数", Min = 1, Max = AddPoints.MaxPoints)] int Count,
-        [FormField("调出的检查组", MaxLength = 30, Optional = true, Hint = "不选为还没有分组的点位")] string? From = null
+        [FormField("调出的检查组", MaxLength = 30, Optional = true, Hint = "不选表示尚未分组的点位")] string? From = null
     ) : IRequest;
 
     public override Task<bool> IsOffered(Campaign entity, UnitOfWork work) => Task.FromResult(entity.Groups.Count > 0);
@@ -78,7 +78,7 @@ internal sealed class SharePoints(MattersDb db) : EntityAction<Campaign, SharePo
             .Take(request.Count)
             .ToListAsync(work.Cancellation);
         if (points.Count == 0 || from == to)
-            return Refusal.OfField("campaign-nothing", "from", from == to ? "请选择两个不同的组。" : "这个组没有待查的点位。");
+            return Refusal.OfField("campaign-nothing", "from", from == to ? "请选择两个不同的组。" : "该组没有待查的点位。");
         foreach (var point in points)
             if (await work.RunAction<CampaignPoint, RegroupPoint, RegroupPoint.Request>(point, new(point.Version, to)) is { } refused)
                 return refused;

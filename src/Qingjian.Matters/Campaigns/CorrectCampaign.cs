@@ -20,7 +20,7 @@ internal static class CorrectCampaign
         var (db, id) = (correction.Get<MattersDb>(), correction.Entity.Id);
         var points = await db.Set<CampaignPoint>().EvenWithheld().Where(each => each.CampaignId == id).ToListAsync(correction.Work.Cancellation);
         if (points.Exists(point => point.VisitedAt is not null || point.TaskId is not null))
-            return Refusal.Of("campaign-begun", "已经有点位检查过或者派发了检查，不能撤回；请结束行动，并在总结里写明原因。");
+            return Refusal.Of("campaign-begun", "已经有点位检查过或派发了检查，不能撤回；请结束行动，并在总结中写明原因。");
         foreach (var point in points)
             correction.IncludeEntity(point).Withdraw();
         foreach (var site in await db.Set<ExamSite>().Where(each => each.CampaignId == id).ToListAsync(correction.Work.Cancellation))
@@ -39,7 +39,7 @@ internal static class CorrectCampaign
             return null;
         if (problem.State != ProblemState.Listed)
         {
-            correction.NoteUnchanged($"问题 {problem.Number}", "已经交办或者办结，需要时请在问题的页面更正");
+            correction.NoteUnchanged($"问题 {problem.Number}", "已经交办或办结，需要时请在问题的页面更正");
             return null;
         }
         correction.IncludeEntity(problem).Set(p => p.Target, point.Name, "对象").Set(p => p.Matter, point.Note ?? problem.Matter, "问题");
@@ -61,7 +61,7 @@ internal static class CorrectCampaign
                 other.Id != site.Id && UserInput.NameKey(other.Name) == UserInput.NameKey(site.Name)
             )
         )
-            return Refusal.Of("campaign-places", $"已经有考点“{site.Name}”；同名的请加上区县或者校区。");
+            return Refusal.Of("campaign-places", $"已经有考点“{site.Name}”；如有同名，请加上区县或校区。");
         (site.QuietHours, site.Division) = (hours, division);
         if (!correction.Changed(nameof(ExamSite.Name), nameof(ExamSite.Longitude), nameof(ExamSite.Latitude), nameof(ExamSite.Radius)))
             return null;
@@ -85,11 +85,11 @@ internal sealed class DropSite(ExamRings rings) : EntityAction<ExamSite, ReasonR
 internal sealed class ReopenPoint(MattersDb db) : EntityAction<CampaignPoint, ReasonRequest>
 {
     public override async Task<Refusal?> Guard(CampaignPoint entity, UnitOfWork work) =>
-        entity.TaskId is not null ? Refusal.Of("point-inspected", "这个结果来自检查笔录，请在任务中办理。")
+        entity.TaskId is not null ? Refusal.Of("point-inspected", "该结果来自检查笔录，请在任务中办理。")
         : (await db.FindAsync<Campaign>([entity.CampaignId], work.Cancellation))?.State != CampaignState.Running
             ? Refusal.Of("campaign-not-running", "行动已经结束。")
         : await FindProblem(entity, work.Cancellation) is { State: not ProblemState.Listed } problem
-            ? Refusal.Of("point-problem", $"问题{problem.Number}已经交办，请先在它的页面撤回。")
+            ? Refusal.Of("point-problem", $"问题{problem.Number}已经交办，请先在其页面撤回。")
         : null;
 
     public override async Task<Refusal?> Execute(CampaignPoint entity, ReasonRequest request, UnitOfWork work)

@@ -6,7 +6,7 @@ internal sealed class EndCampaign(MattersDb db) : EntityAction<Campaign, EndCamp
     internal sealed record Request(
         long Version,
         [FormField<Campaign>] string Summary,
-        [FormField("没有查的点位", MaxLength = 500, Optional = true, Hint = "还有待查点位的，写明为什么不再查")] string? Unvisited = null
+        [FormField("未检查的点位", MaxLength = 500, Optional = true, Hint = "仍有待查点位时，请填写不再检查的原因")] string? Unvisited = null
     ) : IRequest;
 
     public override async Task<Refusal?> Execute(Campaign entity, Request request, UnitOfWork work)
@@ -16,7 +16,7 @@ internal sealed class EndCampaign(MattersDb db) : EntityAction<Campaign, EndCamp
             .ToListAsync(work.Cancellation);
         var unvisitedReason = UserInput.Text(request.Unvisited);
         if (waiting.Count > 0 && unvisitedReason.Length == 0)
-            return Refusal.OfField("campaign-unvisited", "unvisited", $"还有{waiting.Count}个点位没有查，请写明原因。");
+            return Refusal.OfField("campaign-unvisited", "unvisited", $"还有{waiting.Count}个点位未检查，请填写原因。");
         foreach (var point in waiting)
             if (await work.RunAction<CampaignPoint, MissPoint, MissPoint.ReasonInput>(point, new(unvisitedReason)) is { } refused)
                 return refused;

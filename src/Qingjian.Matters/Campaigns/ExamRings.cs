@@ -73,7 +73,7 @@ internal sealed class PledgePoint(MattersDb db) : EntityAction<CampaignPoint, Pl
 {
     internal sealed record Request(
         long Version,
-        [FormField("承诺的日期", Optional = true, NotFuture = true, Hint = "登记错了的，清空日期")] DateOnly? On = null
+        [FormField("承诺的日期", Optional = true, NotFuture = true, Hint = "如登记有误，请清空日期")] DateOnly? On = null
     ) : IRequest;
 
     public override async Task<bool> IsOffered(CampaignPoint entity, UnitOfWork work) => await Guard(entity, work) is null;
@@ -81,7 +81,7 @@ internal sealed class PledgePoint(MattersDb db) : EntityAction<CampaignPoint, Pl
     public override async Task<Refusal?> Guard(CampaignPoint entity, UnitOfWork work) =>
         await db.FindAsync<Campaign>([entity.CampaignId], work.Cancellation) is { Kind: CampaignKind.Exams, State: not CampaignState.Ended }
             ? null
-            : Refusal.Of("campaign-no-exam", "只有还没有结束的绿色护考可以登记承诺停工。");
+            : Refusal.Of("campaign-no-exam", "只有尚未结束的绿色护考可以登记承诺停工。");
 
     public override Task<Refusal?> Execute(CampaignPoint entity, Request request, UnitOfWork work)
     {

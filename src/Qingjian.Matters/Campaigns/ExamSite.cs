@@ -76,7 +76,7 @@ internal sealed class ExamSite : IStateful<ExamSiteState>, IWithdrawable
 /// <summary>Reads hours of the day as people write them: 22:00至次日6:00、8:30-11:30.</summary>
 internal static partial class QuietTimes
 {
-    public const string Hint = "几段用顿号隔开。跨夜的时段每晚都算，白天的时段只算考试日";
+    public const string Hint = "多个时段用顿号隔开。跨夜时段每晚适用，白天时段仅适用于考试日";
 
     /// <summary>Validates the typed hours and returns them in a normalised form.</summary>
     public static Outcome<string> Read(string? typed)
@@ -87,7 +87,7 @@ internal static partial class QuietTimes
             || SpanPattern().Replace(UserInput.ToHalfWidth(typed ?? ""), "").Any(char.IsLetterOrDigit)
             || spans.Exists(span => span.From == span.Until)
         )
-            return Refusal.OfField("exam-hours", "quietHours", "禁噪时段请写成“22:00-06:00、08:30-11:30”这样。");
+            return Refusal.OfField("exam-hours", "quietHours", "禁噪时段请按“22:00-06:00、08:30-11:30”的格式填写。");
         return string.Join('、', spans.Select(span => string.Create(CultureInfo.InvariantCulture, $"{span.From:HH:mm}-{span.Until:HH:mm}")));
     }
 

@@ -110,7 +110,7 @@ internal sealed class AccompanyVisit(MattersDb db) : EntityAction<CampaignPoint,
             || await db.Set<CampaignGuest>().SingleOrDefaultAsync(one => one.CampaignId == entity.CampaignId && one.PersonId == me, work.Cancellation)
                 is not { } guest
         )
-            return Refusal.Of("point-not-inspected", "本地执法人员还没有到这个点位检查。自己查看的，请点“登记结果”。");
+            return Refusal.Of("point-not-inspected", "本地执法人员尚未到该点位检查。如自行查看，请点击“登记结果”。");
         work.WithReason(request.Note);
         var companion = new Companion(
             me,

@@ -6,12 +6,12 @@ namespace Qingjian.Matters.Campaigns;
 internal sealed class InspectPoint(MattersDb db, ISources sources, MakeTask maker) : EntityAction<CampaignPoint, EmptyRequest>
 {
     public override Task<Refusal?> Guard(CampaignPoint entity, UnitOfWork work) =>
-        Task.FromResult(entity.EnterpriseId is null ? Refusal.Of("point-no-firm", "这个点位不是登记的企业，请直接登记结果。") : null);
+        Task.FromResult(entity.EnterpriseId is null ? Refusal.Of("point-no-firm", "该点位不是登记的企业，请直接登记结果。") : null);
 
     public override async Task<Refusal?> Execute(CampaignPoint entity, EmptyRequest request, UnitOfWork work)
     {
         if (await db.FindAsync<Campaign>([entity.CampaignId], work.Cancellation) is not { State: CampaignState.Running } campaign)
-            return Refusal.Of("campaign-not-running", "行动还没有启动，或者已经结束。");
+            return Refusal.Of("campaign-not-running", "行动尚未启动，或已经结束。");
         if (await sources.FindEnterprise(entity.EnterpriseId!, work.Cancellation) is not { State: EnterpriseState.Operating } source)
             return Refusal.Of("point-closed", $"{entity.Name}已不在生产，请登记为未能检查。");
         var task = await maker.ForPurpose(source, new(campaign.Title, campaign.Scheme) { CampaignId = campaign.Id, PointId = entity.Id }, work.Cancellation);

@@ -10,7 +10,7 @@ internal sealed class IssueBulletin(MattersDb db, CampaignProgress progress) : E
         long Version,
         [FormField("从")] DateOnly From,
         [FormField("到")] DateOnly Until,
-        [FormField("下一步安排", MaxLength = 2000, Hint = "下周或者下月查哪些点位、要求是什么")] string Next
+        [FormField("下一步安排", MaxLength = 2000, Hint = "下周或下月的检查点位和工作要求")] string Next
     ) : IRequest;
 
     public override async Task<Refusal?> Execute(Campaign entity, Request request, UnitOfWork work)
@@ -21,7 +21,7 @@ internal sealed class IssueBulletin(MattersDb db, CampaignProgress progress) : E
             return Refusal.OfField(
                 "campaign-span",
                 request.Until > work.Today ? "until" : "from",
-                $"通报的时间在行动开始（{entity.From:yyyy-MM-dd}）到今天之间。"
+                $"通报的时间应在行动开始（{entity.From:yyyy-MM-dd}）到今天之间。"
             );
         var (overall, inPeriod) = (
             await progress.LoadProgress(entity.Id, from: null, until: null, work.Cancellation),

@@ -27,11 +27,11 @@ internal static class RecheckProblem
         if (await db.Set<Problem>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == request.ProblemId && each.CampaignId == id, ct) is not { } problem)
             return Refusal.NotFound;
         if (!problem.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal))
-            return Refusal.Of("recheck-foreign", "这个问题不在您的辖区，请由当地或者上级机关派人复查。");
+            return Refusal.Of("recheck-foreign", "该问题不在您的辖区，请由当地或上级机关派人复查。");
         if (problem.State is ProblemState.Closed or ProblemState.Withdrawn)
-            return Refusal.Of("recheck-ended", "这个问题已经销号或者撤销，不用复查。");
+            return Refusal.Of("recheck-ended", "该问题已经销号或撤销，无需复查。");
         if ((await LoadLatest(db, id, ct)).GetValueOrDefault(problem.Id) is { Found: null })
-            return Refusal.Of("recheck-open", "已经安排了复查，请刷新后打开那项任务。");
+            return Refusal.Of("recheck-open", "已经安排了复查，请刷新后打开复查任务。");
         var purpose = new MakeTask.Purpose("整改复查", $"核实{problem.Number}是否已经改正：{problem.Matter}") { ProblemId = problem.Id, CampaignId = id };
         var task =
             problem.EnterpriseId is { } firm && await sources.FindEnterprise(firm, ct) is { } source

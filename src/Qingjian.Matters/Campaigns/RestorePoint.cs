@@ -12,6 +12,6 @@ internal sealed class RestorePoint(MattersDb db) : EntityAction<CampaignPoint, E
             .Where(each => each.CampaignId == entity.CampaignId && each.Id != entity.Id && each.State != PointState.Removed)
             .Where(each => each.EnterpriseId == entity.EnterpriseId)
             .ToListAsync(work.Cancellation);
-        return AddPoints.SelectNew([entity], others) is [] ? Refusal.Of("point-known", $"{entity.Name}已经在这次行动中，不必重新列入。") : null;
+        return AddPoints.SelectNew([entity], others) is [] ? Refusal.Of("point-known", $"{entity.Name}已经在本次行动中，不必重新列入。") : null;
     }
 }

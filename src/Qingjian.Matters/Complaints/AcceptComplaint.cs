@@ -10,17 +10,19 @@ internal sealed class AcceptComplaint(MattersDb db, ISources sources, ReceiveCom
     /// <param name="JoinNumber">Number of a complaint about the same matter, whose clue this complaint joins.</param>
     internal sealed record Request(
         long Version,
-        [FormField<Clue>(Property = nameof(Clue.Content), Hint = "写进线索和检查材料。请删去能认出举报人的内容：姓名、电话、住处、单位")] string Matter,
-        [FormField<Complaint>("被反映的企业", Optional = true, Hint = "知道是哪家的填写")] string? EnterpriseId = null,
-        [FormField<Clue>("检查地点", Optional = true, Hint = "企业会在笔录上看到，不要写举报人的住处；选了企业的不填，取企业地址")] string? Place = null,
-        [FormField("并入的举报件", Optional = true, Hint = "已有人反映同一件事的，填它的编号，一起办理")] string? JoinNumber = null
+        [FormField<Clue>(Property = nameof(Clue.Content), Hint = "该内容将写入线索和检查材料。请删除可识别举报人身份的信息：姓名、电话、住处、单位")]
+            string Matter,
+        [FormField<Complaint>("被反映的企业", Optional = true, Hint = "能确定企业时填写")] string? EnterpriseId = null,
+        [FormField<Clue>("检查地点", Optional = true, Hint = "该地址将写入笔录，企业可见，请勿填写举报人的住处；已选企业时无需填写，默认为企业地址")]
+            string? Place = null,
+        [FormField("并入的举报件", Optional = true, Hint = "如已有同一事项的举报，填写其编号后合并办理")] string? JoinNumber = null
     ) : IRequest;
 
     private static readonly Rule<(Complaint Other, Clue Clue, DateTimeOffset Received)>[] JoinRules =
     [
         new("complaint-join-ended", "并入的线索没有在收到举报之前结束", "", it =>
             HasEndedBefore(it.Clue, it.Received)
-                ? $"{it.Other.Number}的线索在收到这件举报之前就已结束（{it.Clue.State.InChinese()}），并入后没有人去查。请清空这一项，另行登记线索。"
+                ? $"{it.Other.Number}的线索在收到该举报之前就已结束（{it.Clue.State.InChinese()}），并入后将无人核查。请清空该项，另行登记线索。"
                 : null
         )
         {
@@ -32,7 +34,7 @@ internal sealed class AcceptComplaint(MattersDb db, ISources sources, ReceiveCom
     {
         var firm = string.IsNullOrEmpty(request.EnterpriseId) ? null : await sources.FindEnterprise(request.EnterpriseId, work.Cancellation);
         if (!string.IsNullOrEmpty(request.EnterpriseId) && firm is null)
-            return Refusal.OfField("complaint-firm", "enterpriseId", "没有找到这家企业，或不在您的管辖范围内。");
+            return Refusal.OfField("complaint-firm", "enterpriseId", "未找到该企业，或不在您的管辖范围内。");
         var (mask, _) = await seal.LoadMask(entity, firm?.Id, work.Cancellation);
         request = request with { Matter = db.Seal(entity.Id, "受理时写的事项", request.Matter, mask) };
         var place = db.Seal(entity.Id, "受理时写的地点", UserInput.Text(request.Place), mask);
@@ -40,7 +42,7 @@ internal sealed class AcceptComplaint(MattersDb db, ISources sources, ReceiveCom
         {
             var other = await db.Set<Complaint>().AsNoTracking().FirstOrDefaultAsync(each => each.Number == number && each.Id != entity.Id, work.Cancellation);
             if (other?.ClueId is not { } sharedClueId)
-                return Refusal.OfField("complaint-join", "joinNumber", "没有找到这个编号的举报件，或者它还没有受理。");
+                return Refusal.OfField("complaint-join", "joinNumber", "未找到该编号的举报件，或它尚未受理。");
             var joinedClue = await db.Clues.IgnoreQueryFilters().SingleAsync(clue => clue.Id == sharedClueId, work.Cancellation);
             if (JoinRules.FindFirstRefusal((other, joinedClue, entity.ReceivedAt)) is { } ended)
                 return ended;
@@ -53,7 +55,7 @@ internal sealed class AcceptComplaint(MattersDb db, ISources sources, ReceiveCom
             work.WithReason(request.Matter).AddHistory($"受理，与{other.Number}一并办理");
         }
         else if (firm is null && place.Length == 0)
-            return Refusal.OfField("complaint-site", "place", "没有选企业的，请写明到哪里检查。");
+            return Refusal.OfField("complaint-site", "place", "未选择企业时，请填写检查地点。");
         else
         {
             var clue = await entry.Make(

@@ -5,7 +5,7 @@ internal sealed class CallBack : EntityAction<Complaint, CallBack.Request>
 {
     internal sealed record Request(
         long Version,
-        [FormField<Complaint>(Property = nameof(Complaint.CalledBack), Hint = "哪里不满意、怎样解释或者补办")] string Result
+        [FormField<Complaint>(Property = nameof(Complaint.CalledBack), Hint = "不满意的原因，以及解释或补办情况")] string Result
     ) : IRequest;
 
     public override Task<bool> IsOffered(Complaint entity, UnitOfWork work) => Task.FromResult(entity.Satisfaction == Satisfaction.Discontent);

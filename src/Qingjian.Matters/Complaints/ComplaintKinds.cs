@@ -21,7 +21,7 @@ internal static partial class ComplaintKinds
 
     /// <summary>All kinds, for the hint of a column.</summary>
     public static string Hint =>
-        $"{string.Join('、', Enum.GetValues<Nuisance>().Where(kind => kind != Nuisance.Other).Select(kind => kind.InChinese()))}，或者平台的分类；都不是的记为“其他”。";
+        $"{string.Join('、', Enum.GetValues<Nuisance>().Where(kind => kind != Nuisance.Other).Select(kind => kind.InChinese()))}，或平台的分类；均不符合的记为“其他”。";
 
     /// <summary>Code of its element, as <c>law/clue-sources</c> has them.</summary>
     public static string Element(this Nuisance kind) =>

@@ -10,14 +10,14 @@ internal sealed class ComplaintRules(MattersDb db, IDivisions divisions)
     /// <summary>The clock of an office computer may be ahead. An order may be overdue when it comes, but not by half a year.</summary>
     public static readonly Rule<Entry>[] DateRules =
     [
-        new("complaint-received", "收到时间不晚于现在和受理时间", "", it =>
-            it.ReceivedAt > it.Latest.AddMinutes(10) || it.ReceivedAt?.Year < 1979 ? "收到时间不能晚于现在和受理时间，请核对年份和日期。" : null
+        new("complaint-received", "收到时间不晚于当前时间和受理时间", "", it =>
+            it.ReceivedAt > it.Latest.AddMinutes(10) || it.ReceivedAt?.Year < 1979 ? "收到时间不能晚于当前时间和受理时间，请核对年份和日期。" : null
         )
         {
             Field = "receivedAt",
         },
         new("complaint-outer-due", "来源平台的期限不比收到时间早半年以上", "", it =>
-            it.ReceivedAt is { Year: >= 1979 } at && it.OuterDueAt < at.AddMonths(-6) ? "来源平台的期限比收到时间早了半年以上，请核对年份。" : null
+            it.ReceivedAt is { Year: >= 1979 } at && it.OuterDueAt < at.AddMonths(-6) ? "来源平台的期限比收到时间早半年以上，请核对年份。" : null
         )
         {
             Field = "outerDueAt",
@@ -40,7 +40,7 @@ internal sealed class ComplaintRules(MattersDb db, IDivisions divisions)
     /// <summary>Refuses a hotline order that is already registered. An import instead looks all its numbers up at once and skips known rows.</summary>
     public Rule<(Channel Channel, string? Number, string? Id)> Once =>
         new("complaint-known", "同一个工单只登记一次", "", async it =>
-            it.Number is not null && await FindDuplicateNumber(it.Channel, it.Number, it.Id) is { } known ? $"这个工单已经登记为{known}。" : null
+            it.Number is not null && await FindDuplicateNumber(it.Channel, it.Number, it.Id) is { } known ? $"该工单已经登记为{known}。" : null
         )
         {
             Field = "outerNumber",
@@ -53,7 +53,7 @@ internal sealed class ComplaintRules(MattersDb db, IDivisions divisions)
             ),
             Once.For<Complaint>(one => (one.Channel, one.OuterNumber, one.Id)) with
             {
-                Advice = "重复登记的请撤回一件。",
+                Advice = "如属重复登记，请撤回其中一件。",
             },
         ];
 

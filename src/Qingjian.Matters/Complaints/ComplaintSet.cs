@@ -29,9 +29,9 @@ internal sealed class ComplaintSet(MattersDb db) : IStoredDataset
         Measures =
         [
             Measure.Count<Row>("count", "举报件数", "件", "接到的信访举报", _ => true),
-            Measure.Rate<Row>("in-time-rate", "举报按期办结率", "期限内答复的举报 ÷ 已答复或者已到期的举报", row => row.InTime),
-            Measure.Rate<Row>("satisfaction", "举报满意率", "评价为满意或者基本满意的举报 ÷ 举报人作了评价的举报", row => row.Content),
-            Measure.Rate<Row>("case-rate", "举报成案率", "其线索已立案或者已当场处罚的举报 ÷ 接到的举报（历史导入的不计）", row => row.Filed),
+            Measure.Rate<Row>("in-time-rate", "举报按期办结率", "期限内答复的举报 ÷ 已答复或已到期的举报", row => row.InTime),
+            Measure.Rate<Row>("satisfaction", "举报满意率", "评价为满意或基本满意的举报 ÷ 举报人作了评价的举报", row => row.Content),
+            Measure.Rate<Row>("case-rate", "举报成案率", "其线索已立案或已当场处罚的举报 ÷ 接到的举报（历史导入的不计）", row => row.Filed),
         ],
     };
 

@@ -25,7 +25,7 @@ internal static class ComplaintStateMachine
         )
         .UserAction<ReturnComplaint, ReturnComplaint.Request>("return", "异议退回", Permission.TriageClues, From(Received).To(Forwarded))
         .UserAction<ReplyToComplaint, ReplyToComplaint.Request>("reply", "答复", Permission.TriageClues, From(ComplaintState.Accepted).To(Replied))
-        .OneAtATime("答复写的是这一件查到的情况。同一件事的几件举报，在其中一件上一并答复。")
+        .OneAtATime("答复须针对每件举报的核查情况。同一事项的多件举报，可在其中一件上一并答复。")
         .UserAction<ExtendComplaint, ReasonRequest>("extend", "延长办理期限", Permission.ApproveFiling, From(ComplaintState.Accepted))
         .UserAction<ExtendOuterDue, ExtendOuterDue.Request>("extend-outer", "登记热线延期", Permission.TriageClues, From(Received, ComplaintState.Accepted))
         .UserAction<CallBack, CallBack.Request>("call-back", "登记回访", Permission.TriageClues, From(Replied))

@@ -109,7 +109,7 @@ internal static class ComplaintTable
     }
 
     private static string? Note(KnownDays? known, DateOnly from, DateOnly to) =>
-        known?.DescribeKnown(from, to) is { } brief ? known.Note($"这段时间{brief}") : null;
+        known?.DescribeKnown(from, to) is { } brief ? known.Note($"该时段{brief}") : null;
 
     private static Task<KnownDays?> LoadKnownDays(ListQuery query, MattersDb db, IKnownDays days, CancellationToken ct) =>
         days.Find("Complaint", query, async slice => (await Rows(db, slice).Select(one => one.ReceivedAt).ToListAsync(ct)).Select(BeijingTime.DayOf), ct);

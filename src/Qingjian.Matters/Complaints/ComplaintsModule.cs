@@ -38,7 +38,7 @@ internal static class ComplaintsModule
             .AddComplaintDues()
             .AddAttachments<MattersDb, Complaint>(nameof(Complaint.FileIds), Permission.ReadCases)
             .AddWorkflow<MattersDb, Reward>(RewardStateMachine.Table)
-            .Corrects<Reward>(it => it.CorrectedBy("refuse").NotCorrected("奖励金额按等级和罚款算出。等级选错的，不予批准后重新提出。").WithdrawnBy("refuse"))
+            .Corrects<Reward>(it => it.CorrectedBy("refuse").NotCorrected("奖励金额按等级和罚款计算。如等级有误，请不予批准后重新提出。").WithdrawnBy("refuse"))
             .AddRecurring<LapseRewards>(TimeSpan.FromHours(6));
 
     public static void MapComplaints(this IEndpointRouteBuilder app)

@@ -6,7 +6,7 @@ internal sealed class ConcludeAppeal : EntityAction<Complaint, ConcludeAppeal.Re
     internal sealed record Request(
         long Version,
         [FormField("结论")] AppealResult Result,
-        [FormField("意见", MaxLength = 2000, Hint = "举报人凭查询码看到全文")] string Opinion,
+        [FormField("意见", MaxLength = 2000, Hint = "举报人凭查询码可查看全文")] string Opinion,
         [FormField("举报人收到的日期", NotFuture = true, Code = "complaint-appeal-day")] DateOnly ToldOn
     ) : IRequest;
 

@@ -33,8 +33,8 @@ internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, Ca
 
     private Rule<(Complaint Complaint, UnitOfWork Work)>[] Rules =>
         [
-            new("complaint-dispatched", "还没有派人", "", async it =>
-                await IsOffered(it.Complaint, it.Work) ? null : "已经派人或者已经查过。要换人的，请在任务上改派。"
+            new("complaint-dispatched", "尚未派发", "", async it =>
+                await IsOffered(it.Complaint, it.Work) ? null : "该举报已派发或已核查。如需换人，请在任务上改派。"
             ),
         ];
 
@@ -51,8 +51,8 @@ internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, Ca
             FormFields.BuildLengthRule<FieldTask, DispatchInput>(nameof(FieldTask.Place), it => it.Ask.Place),
             FormFields.BuildLengthRule<FieldTask, DispatchInput>(nameof(FieldTask.Instruction), it => it.Ask.Instruction),
             rules.KnownMatters.For<DispatchInput>(it => it.Ask.Matters),
-            new("complaint-feedback-by", "反馈期限晚于现在，不早于到场日期", "", it =>
-                it.Ask.FeedbackBy is { } by && (by <= db.Now || BeijingTime.DayOf(by) < it.Ask.VisitOn) ? "反馈期限应晚于现在，并且不早于到场日期。" : null
+            new("complaint-feedback-by", "反馈期限应晚于当前时间，且不早于到场日期", "", it =>
+                it.Ask.FeedbackBy is { } by && (by <= db.Now || BeijingTime.DayOf(by) < it.Ask.VisitOn) ? "反馈期限应晚于当前时间，并且不早于到场日期。" : null
             )
             {
                 Field = "feedbackBy",
@@ -64,7 +64,7 @@ internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, Ca
     private Rule<DispatchInput> NotAfterOuterDue(string field, Func<Request, DateTimeOffset, bool> isLater) =>
         new("complaint-beyond-outer", "不晚于来源平台的期限", "", it =>
             it.Complaint.OuterDueAt is { } last && last > db.Now && isLater(it.Ask, last)
-                ? $"不能晚于{it.Complaint.Channel.InChinese()}的期限（{OuterLimit.FormatMoment(last)}）。来不及的，请先申请延期。"
+                ? $"不能晚于{it.Complaint.Channel.InChinese()}的期限（{OuterLimit.FormatMoment(last)}）。如无法按期完成，请先申请延期。"
                 : null
         )
         {

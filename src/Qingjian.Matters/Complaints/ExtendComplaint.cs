@@ -6,17 +6,11 @@ internal sealed class ExtendComplaint(ReceiveComplaint receive, MattersDb db, IP
     private Rule<(Complaint Complaint, UnitOfWork Work)>[] Rules =>
         [
             new("complaint-extended", "办理期限只延长一次", "信访工作条例第三十四条", it => it.Complaint.Extended, "办理期限只能延长一次。"),
-            new(
-                "extension-late",
-                "办理期限还没有届满",
-                "",
-                it => ExtendedDeadline(it.Complaint, it.Work) is null,
-                "办理期限已经届满，不能再延长，请尽快答复。"
-            ),
+            new("extension-late", "办理期限尚未届满", "", it => ExtendedDeadline(it.Complaint, it.Work) is null, "办理期限已经届满，不能再延长，请尽快答复。"),
             new("calendar-missing", "能够算出期限是否届满", "", it =>
-                it.Work.Now > it.Complaint.CloseBy ? "最早的届满日已过，能否延长要看当年的工作日历。请系统管理员载入后再试。" : null
+                it.Work.Now > it.Complaint.CloseBy ? "最早的届满日已过，能否延长须按当年的工作日历确定。请系统管理员载入后再试。" : null
             ),
-            new("own-approval", "有另一位局领导的，不由经办人自己批准", "", async it =>
+            new("own-approval", "如有其他局领导，经办人不能自行批准", "", async it =>
                 await IsInvestigator(it.Complaint, it.Work) ? await holders.CheckOwnApproval(Permission.ApproveFiling, it.Complaint.Division, it.Work) : null
             ),
         ];

@@ -7,7 +7,7 @@ internal sealed class ExtendOuterDue : EntityAction<Complaint, ExtendOuterDue.Re
 {
     internal sealed record Request(
         long Version,
-        [FormField("延期后的期限", Hint = "先在热线平台申请，获准后在这里登记；线索和任务的期限随之顺延")] DateTimeOffset Until,
+        [FormField("延期后的期限", Hint = "先在热线平台申请，获准后在此处登记；线索和任务的期限随之顺延")] DateTimeOffset Until,
         [FormField("延期的理由", MaxLength = 500)] string Reason
     ) : IRequest, IHasReason;
 
@@ -15,12 +15,12 @@ internal sealed class ExtendOuterDue : EntityAction<Complaint, ExtendOuterDue.Re
 
     private static readonly Rule<Complaint>[] Rules =
     [
-        new("complaint-outer-none", "有来源平台的期限", "", it => it.OuterDueAt is null, "这件举报没有来源平台的期限，需要延期的请用“延长办理期限”。"),
+        new("complaint-outer-none", "有来源平台的期限", "", it => it.OuterDueAt is null, "该举报没有来源平台的期限，如需延期，请使用“延长办理期限”。"),
     ];
 
     private static readonly Rule<(DateTimeOffset Was, DateTimeOffset Until, DateTimeOffset Now)>[] RequestRules =
     [
-        new("extension-backwards", "延期后的期限晚于原期限，并在一年以内", "", it =>
+        new("extension-backwards", "延期后的期限应晚于原期限，并在一年以内", "", it =>
             it.Until <= it.Was || it.Until > it.Now.AddYears(1)
                 ? $"延期后的期限应晚于原期限（{OuterLimit.FormatMoment(it.Was)}），并在一年以内，请核对。"
                 : null

@@ -40,12 +40,12 @@ internal static class FollowComplaint
 
     public static void Map(RouteGroupBuilder complaints)
     {
-        complaints.MapGet("/{code}", ReadProgress).Open().LimitPerHour(300, "查询得太频繁，请过一会儿再查。").WithSummary("凭查询码查看投诉举报的进度");
+        complaints.MapGet("/{code}", ReadProgress).Open().LimitPerHour(300, "查询过于频繁，请稍后再查。").WithSummary("凭查询码查看投诉举报的进度");
         complaints
             .MapPost("/{code}/files", Add)
             .Open()
             .DisableAntiforgery()
-            .LimitPerHour(SendComplaint.MaxPerHour * MaxFiles, "这个网络一小时内上传的文件太多，请稍后再传。")
+            .LimitPerHour(SendComplaint.MaxPerHour * MaxFiles, "该网络一小时内上传的文件过多，请稍后再传。")
             .WithMetadata(new FileSizeLimit(FileKinds.MaxBytes))
             .WithSummary("凭查询码补充投诉举报的附件");
         complaints.MapPost("/{code}/rate", Rate).Open().WithSummary("凭查询码评价答复");
@@ -129,7 +129,7 @@ internal static class FollowComplaint
     }
 
     private static Refusal? CheckFileType(string type) =>
-        type.Split('/')[0] is "image" or "video" ? null : Refusal.Of("complaint-file-kind", "只能附照片或者录像。");
+        type.Split('/')[0] is "image" or "video" ? null : Refusal.Of("complaint-file-kind", "只能附照片或录像。");
 
     private static async Task<Refusal?> Rate(string code, RateReply.Request request, IServiceScopeFactory scopes, CancellationToken ct)
     {

@@ -8,12 +8,12 @@ internal sealed class ForwardComplaint(MattersDb db) : EntityAction<Complaint, F
     internal sealed record Request(
         long Version,
         [FormField<Complaint>(Property = nameof(Complaint.ForwardedTo), Example = "例如：商州区城市管理局")] string To,
-        [FormField<Complaint>("告知举报人的内容", Hint = "为什么转、怎样联系")] string Reply
+        [FormField<Complaint>("告知举报人的内容", Hint = "转办原因和联系方式")] string Reply
     ) : IRequest;
 
     private static readonly Rule<Clue>[] Rules =
     [
-        new("complaint-inspecting", "线索还没有派人检查", "", it =>
+        new("complaint-inspecting", "线索尚未派人检查", "", it =>
             it.State is ClueState.Registered or ClueState.Verified ? null : "线索已经派人检查，查清后直接答复举报人。"
         ),
     ];

@@ -44,13 +44,13 @@ internal sealed class ImportComplaints(
             {
                 Also = ["工单号", "受理编号", "来源编号", "编号"],
             },
-            new(From, "不填为12345热线。", Choices: [.. Enum.GetValues<Channel>().Select(each => each.InChinese())], Width: 12) { Also = ["来源渠道"] },
+            new(From, "不填默认为12345热线。", Choices: [.. Enum.GetValues<Channel>().Select(each => each.InChinese())], Width: 12) { Also = ["来源渠道"] },
             new(Kind, ComplaintKinds.Hint, Width: 12) { Also = ["污染类型", "问题分类", "问题类别", "事项分类", "类别"] },
-            new(Division, "县（市、区）的名称或者6位代码。", Required: true, Width: 14)
+            new(Division, "县（市、区）的名称或6位代码。", Required: true, Width: 14)
             {
                 Also = ["所在区县", "所属区县", "县区", "行政区", "行政区域", "区划代码", "县（市、区）"],
             },
-            new(Place, "事情发生在哪里；不填的只记区县。", Width: 30) { Also = ["事发地点", "事发地址", "详细地址", "地址"] },
+            new(Place, "事发地点；不填时仅记录区县。", Width: 30) { Also = ["事发地点", "事发地址", "详细地址", "地址"] },
             new(Text, "群众反映的内容。", Required: true, Width: 60)
             {
                 Also = ["诉求内容", "工单内容", "反映内容", "投诉内容", "举报内容", "信访内容", "交办问题基本情况", "交办问题", "内容"],
@@ -59,8 +59,11 @@ internal sealed class ImportComplaints(
             {
                 Also = ["来电时间", "受理时间", "派单时间", "交办时间", "收到日期", "接收时间"],
             },
-            new(Due, "来源平台的期限；只有日期的算到当天结束。", Example: "2026-12-08", Width: 18) { Also = ["办理时限", "截止时间", "办结期限", "回复期限"] },
-            new(Secret, "举报人要求保密或者奖励的，填“是”。", Width: 12) { Also = ["要求保密", "是否要求保密", "是否匿名"] },
+            new(Due, "来源平台的期限；仅填日期时，截至当天结束。", Example: "2026-12-08", Width: 18)
+            {
+                Also = ["办理时限", "截止时间", "办结期限", "回复期限"],
+            },
+            new(Secret, "举报人要求保密或奖励的，填“是”。", Width: 12) { Also = ["要求保密", "是否要求保密", "是否匿名"] },
         ]);
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
@@ -92,19 +95,19 @@ internal sealed class ImportComplaints(
             var channel = cells.Choice(From, Channels, fromInspectorate ? Channel.Superior : Channel.CityLine);
             cells.ReportFilled(From, channel.InChinese(), fromInspectorate ? InspectorateNumber.FillNote : null);
             if (knownNumbers.TryGetValue((channel, number), out var registered))
-                cells.MarkKnown(Number, $"这个工单已经登记：{registered}。");
+                cells.MarkKnown(Number, $"该工单已经登记：{registered}。");
             else if (number.Length > 0 && !earlierRows.TryAdd((channel, number), row.DescribePlace()))
-                cells.AddFault(Number, $"这个工单已经登记：{earlierRows[(channel, number)]}。");
+                cells.AddFault(Number, $"该工单已经登记：{earlierRows[(channel, number)]}。");
             var division = cells.ReadDivision(Division, divisions, db.Caller.Division);
 
             var place = cells.ReadField<Complaint>(Place, nameof(Complaint.Place), optional: true, otherwise: divisions.Find(division)?.Name);
-            cells.ReportFilled(Place, place, "没有填写，只记区县；具体位置见经过。");
+            cells.ReportFilled(Place, place, "未填写，仅记录区县；具体位置见经过。");
             var text = cells.ReadField<Complaint>(Text, nameof(Complaint.Text));
             var mask = await masks.BuildMask(("", ""), enterpriseId: null, [], [text, place], ct);
             SealInformant.AnnounceMasking(cells, Place, place, mask);
             SealInformant.AnnounceMasking(cells, Text, text, mask);
             if (registered is null && knownMatters.Note(row.DescribePlace(), new(EnterpriseId: null, division, place, text)) is { } similarMatter)
-                cells.Note(Text, $"可能和{similarMatter}是同一件事；确是同一件的，可以在受理时并入。");
+                cells.Note(Text, $"可能与{similarMatter}为同一事项；如确属同一事项，可以在受理时并入。");
             var (received, due) = (ReadInstant(cells, Received, BeijingTime.StartOf), ReadInstant(cells, Due, BeijingTime.EndOf));
             if (cells.Optional(Received) is null && InspectorateNumber.DayOf(number) is { } named && named <= db.Today)
             {
@@ -116,7 +119,7 @@ internal sealed class ImportComplaints(
             var brokenRules = rules.All.ListRefusals(new(division, received, due, db.Now));
             cells.AddFault(brokenRules, ("division", Division), ("receivedAt", Received), ("outerDueAt", Due));
             if (due < db.Now && brokenRules.Count == 0)
-                cells.Note(Due, "期限已经过去，导入后显示为逾期；已经办结的请改用“已办结的信访举报”导入。");
+                cells.Note(Due, "期限已过，导入后显示为逾期；如已办结，请改用“已办结的信访举报”导入。");
             var details = new ReceiveComplaint.Details(channel, ReadKind(cells, Kind), Lasting.Unsaid, place, text, division, "", "")
             {
                 OuterNumber = number,
@@ -159,10 +162,10 @@ internal sealed class ImportComplaints(
         if (named.Count == 0 && ComplaintKinds.HasKindWord(typed))
         {
             var all = Enum.GetValues<Nuisance>().OrderBy(each => each != Nuisance.Other).ToList();
-            var chosen = cells.AskMeaning(title, typed, all.ConvertAll(each => each.InChinese()), "带有否定或者限定的字。");
+            var chosen = cells.AskMeaning(title, typed, all.ConvertAll(each => each.InChinese()), "含有否定或限定性的文字。");
             kind = all.FirstOrDefault(each => each.InChinese() == chosen, Nuisance.Other);
         }
-        cells.ReportStored(title, kind.InChinese(), named.Count > 1 ? "写了几类，按第一类记。" : null);
+        cells.ReportStored(title, kind.InChinese(), named.Count > 1 ? "填写了多个类别，按第一个类别记录。" : null);
         return kind;
     }
 }

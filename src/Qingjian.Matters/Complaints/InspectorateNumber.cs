@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Complaints;
 /// with round, province, day and serial number. Its tables have neither channel nor day.</summary>
 internal static partial class InspectorateNumber
 {
-    public const string FillNote = "没有填写，按督察组的受理编号。";
+    public const string FillNote = "未填写，按督察组的受理编号。";
 
     /// <summary>The day on which the inspectorate received the complaint; null for any other number.</summary>
     public static DateOnly? DayOf(string number) =>

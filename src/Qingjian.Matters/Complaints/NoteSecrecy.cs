@@ -9,7 +9,7 @@ internal static class NoteSecrecy
         complaints.MapPost("/{id}/secrecy", Handle).Requires(Permission.RegisterComplaints).WithSummary("记下举报人要求保密或者奖励");
 
     /// <summary>Records the request, which is saved with the next commit.</summary>
-    public static void RecordRequest(MattersDb db, string id) => db.StoreSealed(id, "举报人的要求", "要求保密或者奖励");
+    public static void RecordRequest(MattersDb db, string id) => db.StoreSealed(id, "举报人的要求", "要求保密或奖励");
 
     private static async Task<Refusal?> Handle(string id, MattersDb db, CancellationToken ct)
     {

@@ -99,7 +99,7 @@ internal sealed partial class ProposeDispatch(
             firm?.Id,
             MatterOf(one.Kind, one.Text),
             one.Place.Contains(InformantMask.Hidden, StringComparison.Ordinal) ? "" : one.Place,
-            NightWords().IsMatch(one.Text) ? "来件说的是夜间，请夜间到场。" : "",
+            NightWords().IsMatch(one.Text) ? "来件反映的问题发生在夜间，请夜间到场。" : "",
             day,
             one.OuterDueAt is { } last ? timetable.FeedbackBy(last, at) : null,
             await ListCandidates(division, firm?.Id, day, ct),
@@ -138,11 +138,11 @@ internal sealed partial class ProposeDispatch(
                     '；',
                     new[]
                     {
-                        named ? "来件写了它的名称"
+                        named ? "来件提及其名称"
                         : hinted ? $"来件提到“{coreName[^MinNameLength..]}”"
                         : null,
                         metres <= NearMetres ? $"{Compass.ToWord(pin!.Value.DegreesTo(site!.Value))}方向{metres:0}米" : null,
-                        earlierCount > 0 ? $"这里此前{earlierCount}件举报指向它" : null,
+                        earlierCount > 0 ? $"该地点此前有{earlierCount}件举报指向该单位" : null,
                     }.OfType<string>()
                 )
             )

@@ -29,7 +29,7 @@ internal sealed class QuestionInformants(MattersDb db, SealInformant seal) : IQu
         {
             var (mask, fullyRead) = await seal.LoadMask(one, one.EnterpriseId, ct);
             if (!fullyRead)
-                return Refusal.Of("assistant-keys", "加密保存的举报人信息读不出，无法隐去，所以没有发给模型服务。请自行填写，并告诉系统管理员。");
+                return Refusal.Of("assistant-keys", "加密保存的举报人信息无法读取，不能隐去，因此未发送给模型服务。请自行填写，并告知系统管理员。");
             if ((quotesClue || about.Contains(one.Id)) && await IsSecret(one, ct))
                 return ModelRefusals.Informant;
             masks.Add(mask);

@@ -5,7 +5,7 @@ internal sealed class RateReply : EntityAction<Complaint, RateReply.Request>
 {
     internal sealed record Request(Satisfaction Satisfaction, [FormField("说明", MaxLength = 500, Optional = true)] string? Remark = null);
 
-    private static readonly Rule<Complaint>[] Rules = [new("complaint-rated", "只评价一次", "", it => it.Satisfaction is not null, "已经评价过了，谢谢。")];
+    private static readonly Rule<Complaint>[] Rules = [new("complaint-rated", "只评价一次", "", it => it.Satisfaction is not null, "您已评价，谢谢。")];
 
     public override Task<Refusal?> Guard(Complaint entity, UnitOfWork work) => Rules.Check(entity);
 

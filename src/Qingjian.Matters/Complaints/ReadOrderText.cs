@@ -57,7 +57,7 @@ internal static partial class ReadOrderText
                 Text: null,
                 Name: null,
                 Phone: null,
-                ["这里有几张工单。请一张一张粘贴，或者用“导入工单”。"]
+                ["粘贴的内容包含多张工单。请逐张粘贴，或用“导入工单”。"]
             );
         List<string> notes = [];
         List<UnsurePiece> unsure = [];
@@ -90,11 +90,11 @@ internal static partial class ReadOrderText
         name = name?.Split(Stops)[0];
         if (phone is not null && !UserInput.ReadPhone(phone).Try(out _, out _))
         {
-            notes.Add("电话不完整，没有填入。");
+            notes.Add("电话不完整，未填入。");
             phone = null;
         }
         if (text is null)
-            notes.Add("没有认出反映内容。");
+            notes.Add("未识别到反映内容。");
         // 大气污染 alone does not say which kind.
         var classKinds =
             FirstLineOf(OrderPart.Class) is { } named && !named.EndsWith("大气污染", StringComparison.Ordinal) ? ComplaintKinds.FromClassName(named) : [];
@@ -140,7 +140,7 @@ internal static partial class ReadOrderText
                 return BeijingTime.InstantOf(clock);
             if (!UserInput.HasTimeOfDay(rawText) && UserInput.ReadDay(rawText).Try(out var day, out _))
                 return ofDay(day);
-            notes.Add($"{word}“{typed}”不是完整的日期，请自己填写。");
+            notes.Add($"{word}“{typed}”不是完整的日期，请自行填写。");
             return null;
         }
     }

@@ -6,7 +6,7 @@ internal sealed class RecordAppeal(ReceiveComplaint receive) : EntityAction<Comp
     internal sealed record Request(
         long Version,
         [FormField("收到请求的日期", NotFuture = true, Code = "complaint-appeal-day")] DateOnly On,
-        [FormField("受理机关", Picker = Picker.Unit, MaxLength = 60, Hint = "作出答复或者复查意见的机关的上一级机关")] string Body,
+        [FormField("受理机关", Picker = Picker.Unit, MaxLength = 60, Hint = "作出答复或复查意见的机关的上一级机关")] string Body,
         [FormField("请求的理由", MaxLength = 1000)] string Reason
     ) : IRequest, IHasReason;
 
@@ -15,18 +15,16 @@ internal sealed class RecordAppeal(ReceiveComplaint receive) : EntityAction<Comp
     private static readonly Rule<Complaint>[] Rules =
     [
         new("complaint-appeal-open", "没有等待意见的请求", "", it =>
-            it.OpenAppeal is { } open ? $"{open.Body}的{open.Stage.InChinese()}意见还没有登记，请先登记。" : null
+            it.OpenAppeal is { } open ? $"{open.Body}的{open.Stage.InChinese()}意见尚未登记，请先登记。" : null
         ),
-        new("complaint-appeal-final", "还没有复核", "信访工作条例第三十六条", it =>
+        new("complaint-appeal-final", "尚未复核", "信访工作条例第三十六条", it =>
             it.NextAppeal is null ? "已经复核。仍以同一事实和理由提出的，不再受理（《信访工作条例》第三十六条）。" : null
         ),
     ];
 
     private static readonly Rule<(AppealStage Stage, DateOnly From, DateOnly? Last, DateOnly On)>[] RequestRules =
     [
-        new("complaint-appeal-day", "请求不早于答复或者复查意见", "", it =>
-            it.On < it.From ? $"请填写{BeijingTime.InChinese(it.From)}至今天之间的日期。" : null
-        )
+        new("complaint-appeal-day", "请求不早于答复或复查意见", "", it => it.On < it.From ? $"请填写{BeijingTime.InChinese(it.From)}至今天之间的日期。" : null)
         {
             Field = "on",
         },

@@ -17,7 +17,7 @@ internal static class RegisterComplaint
         [FormField("举报人姓名", MaxLength = 50, Optional = true, Hint = "单独加密保存，查看留痕")] string? Name = null,
         [FormField("举报人电话", Phone = true, Optional = true)] string? Phone = null,
         [FormField("材料", Optional = true)] IReadOnlyList<string>? FileIds = null,
-        [FormField<Complaint>(Optional = true, Hint = "期限从这时起算；不填为现在")] DateTimeOffset? ReceivedAt = null,
+        [FormField<Complaint>(Optional = true, Hint = "期限自该时间起算；不填默认为当前时间")] DateTimeOffset? ReceivedAt = null,
         bool Secret = false
     );
 

@@ -7,7 +7,7 @@ internal sealed class ReopenComplaint : EntityAction<Complaint, ReasonRequest>
 
     private static readonly Rule<Complaint>[] Rules =
     [
-        new("complaint-imported", "不是导入的历史记录", "", it => it.ImportedOn is not null, "这是导入的历史记录。需要再办的，请另行登记举报。"),
+        new("complaint-imported", "不是导入的历史记录", "", it => it.ImportedOn is not null, "这是导入的历史记录。如需再办，请另行登记举报。"),
     ];
 
     public override Task<Refusal?> Guard(Complaint entity, UnitOfWork work) => Rules.Check(entity);

@@ -11,7 +11,7 @@ internal sealed class ReplyToComplaint(MattersDb db) : EntityAction<Complaint, R
     /// <param name="Partly">Only a part of it was true (部分属实); it then counts as true.</param>
     internal sealed record Request(
         long Version,
-        [FormField<Complaint>(Hint = "查了什么、结果怎样、怎么处理。举报人凭查询码看到全文")] string Reply,
+        [FormField<Complaint>(Hint = "核查情况、结果和处理措施。举报人凭查询码可查看全文")] string Reply,
         [FormField("一并答复同一件事的其他举报", Optional = true)] bool All = false,
         bool? Proved = null,
         long? TaskVersion = null,
@@ -24,7 +24,7 @@ internal sealed class ReplyToComplaint(MattersDb db) : EntityAction<Complaint, R
         [
             new("complaint-open", "线索已经查清", "", async it =>
                 await db.Clues.AnyAsync(clue => clue.Id == it.Complaint.ClueId && UnsettledStates.Contains(clue.State), it.Work.Cancellation)
-                    ? "线索还没有查清，查清后再答复。"
+                    ? "线索尚未查清，查清后再答复。"
                     : null
             ),
         ];
@@ -57,7 +57,7 @@ internal sealed class ReplyToComplaint(MattersDb db) : EntityAction<Complaint, R
         var taskIds = db.Clues.Where(clue => clue.Id == entity.ClueId).Select(clue => clue.TaskId);
         var task = await db.Tasks.FirstOrDefaultAsync(each => taskIds.Contains(each.Id), work.Cancellation);
         if (task?.Version != readVersion)
-            return Refusal.Of("complaint-findings-changed", "核查情况刚刚有了变化，请看过后再答复。");
+            return Refusal.Of("complaint-findings-changed", "核查情况刚有更新，请查看后再答复。");
         if (task.State == TaskState.Feedback && await work.RunAction<FieldTask, VerifyTask, RemarkRequest>(task, new(readVersion, Remark: null)) is { } why)
             return why;
         // Where the bureau asks for a form or another role to close it, the task waits there.

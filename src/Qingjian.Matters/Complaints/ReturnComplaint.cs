@@ -6,8 +6,8 @@ internal sealed class ReturnComplaint(ReceiveComplaint receive) : EntityAction<C
 {
     internal sealed record Request(
         long Version,
-        [FormField<Complaint>("转来的机关", Property = nameof(Complaint.ForwardedTo), Hint = "经它核实同意后退回")] string To,
-        [FormField<Complaint>("异议的理由", Property = nameof(Complaint.Reply), Hint = "为什么不属于本机关的职权范围。举报人凭查询码看到全文")] string Reason
+        [FormField<Complaint>("转来的机关", Property = nameof(Complaint.ForwardedTo), Hint = "经其核实同意后退回")] string To,
+        [FormField<Complaint>("异议的理由", Property = nameof(Complaint.Reply), Hint = "不属于本机关职权范围的理由。举报人凭查询码可查看全文")] string Reason
     ) : IRequest, IHasReason;
 
     public override Task<bool> IsOffered(Complaint entity, UnitOfWork work) => Task.FromResult(IsHandedOver(entity));
@@ -15,7 +15,7 @@ internal sealed class ReturnComplaint(ReceiveComplaint receive) : EntityAction<C
     private Rule<(Complaint Complaint, UnitOfWork Work)>[] Rules =>
         [
             new("complaint-own", "是其他机关转来的举报", "", it =>
-                IsHandedOver(it.Complaint) ? null : "这件举报不是其他机关转来的。不属于本机关职责的，请转其他部门。"
+                IsHandedOver(it.Complaint) ? null : "该举报不是其他机关转来的。如不属于本机关职责，请转其他部门。"
             ),
             new("complaint-return-late", "在期限内提出异议", "信访工作条例第二十三条", it =>
                 receive.DeadlineEnd("petition_return", BeijingTime.DayOf(it.Complaint.ReceivedAt)) is { } last && it.Work.Now > last

@@ -47,7 +47,7 @@ internal static class SendComplaint
         complaints
             .MapPost("/", Send)
             .Open()
-            .LimitPerHour(MaxPerHour, "这个网络一小时内发来的投诉太多，请稍后再发；急的请拨打12369。")
+            .LimitPerHour(MaxPerHour, "该网络一小时内发来的投诉过多，请稍后再发；如情况紧急，请拨打12369。")
             .WithSummary("公众提交投诉举报");
     }
 
@@ -100,15 +100,15 @@ internal static class SendComplaint
 
     private static Refusal RefuseOutsideArea(string? code, IDivisions divisions) =>
         code is null
-            ? Refusal.OfField("complaint-place", "place", "请选择区县，或者在地图上点出位置。")
+            ? Refusal.OfField("complaint-place", "place", "请选择区县，或在地图上标出位置。")
             : Refusal.OfField("complaint-elsewhere", "place", $"{divisions.NameOf(code)}不由本局管辖，请拨打当地的12369反映。");
 
     private static async Task<Outcome<Sent>> Send([Validated] Request request, IServiceScopeFactory scopes, IDivisions divisions, CancellationToken ct)
     {
         if (UserInput.Text(request.Phone) is { Length: > 0 and < 10 })
-            return Refusal.OfField("complaint-phone", "phone", "请填写11位手机号，或者带区号的座机号；不留电话的请清空。");
+            return Refusal.OfField("complaint-phone", "phone", "请填写11位手机号，或带区号的座机号；如不留电话，请清空。");
         if (!string.IsNullOrEmpty(request.Website))
-            return Refusal.Of("complaint-program", "没有收下。请重新打开页面填写，或者拨打12369。");
+            return Refusal.Of("complaint-program", "提交未成功。请重新打开页面填写，或拨打12369。");
         await using var scope = scopes.AsSystem();
         var receive = scope.ServiceProvider.GetRequiredService<ReceiveComplaint>();
         var code = await FindCounty(request.Division, request.Longitude, request.Latitude, scope.ServiceProvider, ct);

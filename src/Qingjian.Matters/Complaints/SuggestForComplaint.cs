@@ -93,7 +93,7 @@ internal sealed partial class SuggestForComplaint(MattersDb db, LanguageModel mo
             return why;
         var answerFields = Field().Matches(answer.Text).ToLookup(field => field.Groups["name"].Value, field => field.Groups["value"].Value.Trim());
         if (answerFields.Count == 0 || answerFields.Any(field => field.Distinct().Count() > 1))
-            return Refusal.Of("assistant-form", "模型没有按要求作出选择。请再试一次，或者自行填写。");
+            return Refusal.Of("assistant-form", "模型未按要求作出选择。请再试一次，或自行填写。");
         var firm = answerFields["企业"].FirstOrDefault();
         return new Suggestion(
             MatchChoice(kinds, answerFields["类别"].FirstOrDefault()),

@@ -18,8 +18,8 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
     public static void Declare(CorrectionRules<Clue> it)
     {
         it.RequiresAny(Permission.RegisterClues, Permission.TriageClues);
-        it.NotWhen(clue => clue.CaseId is not null || clue.State == ClueState.Punished, "线索已经提请立案或当场处罚，当事人和事实请在案件里更正。");
-        it.NotFor((clue, caller) => caller.SeesOnlyOwnReports && IsBeingHandled(clue), "线索已经在办理。有错的请告诉承办机构，由它更正。");
+        it.NotWhen(clue => clue.CaseId is not null || clue.State == ClueState.Punished, "线索已经提请立案或当场处罚，当事人和事实请在案件中更正。");
+        it.NotFor((clue, caller) => caller.SeesOnlyOwnReports && IsBeingHandled(clue), "线索已经在办理。如有错误，请联系承办机构更正。");
         it.EnterpriseField(clue => clue.EnterpriseId, clue => clue.Target).OnlyWhile(IsOpenToChange);
         it.Field(clue => clue.Target).MayNameInformant().OnlyWhile(clue => IsOpenToChange(clue) && clue.EnterpriseId is null);
         it.DivisionField(clue => clue.Division).OnlyWhile(clue => IsOpenToChange(clue) && clue.EnterpriseId is null);
@@ -37,7 +37,7 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
         it.NeedsApprovalWhen(clue => clue.FindingsAt is not null, "线索已经核查");
         it.AfterChange(correction => correction.Get<CorrectClue>().Correct(correction));
         it.Withdraws(correction => correction.Get<CorrectClue>().Withdraw(correction));
-        it.NotWithdrawnWhen(clue => !IsEnteredByHand(clue), "这条线索不是人工登记的。不属实的请排除，结果会反馈给它的来源。");
+        it.NotWithdrawnWhen(clue => !IsEnteredByHand(clue), "该条线索不是人工登记的。如不属实，请予排除，结果将反馈给线索来源方。");
         it.NotWithdrawnWhen(clue => !IsOpenToChange(clue), "线索已经核查、移送或作出决定，不能撤回。");
     }
 
@@ -69,7 +69,7 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
     public async Task<string?> CheckTargetChange(Clue clue, CancellationToken ct)
     {
         if (!IsOpenToChange(clue) || (await ListTasks(clue, ct)).Exists(CorrectTask.WasVisited))
-            return "已经核查或者处理过";
+            return "已经核查或处理过";
         return clue.TaskId is { } task && await db.Clues.EvenWithheld().AnyAsync(each => each.TaskId == task && each.Id != clue.Id, ct)
             ? "正和其他线索一并核查"
             : null;
@@ -86,7 +86,7 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
             RecalculateFilingDue(correction);
         var targetChanged = correction.Changed(nameof(clue.EnterpriseId), nameof(clue.Division));
         if (targetChanged && await CheckTargetChange(clue, ct) is { } why)
-            return Refusal.OfField("correction-visited", "enterpriseId", $"这条线索{why}，不能再改对象。请先撤回任务，或者另行登记线索。");
+            return Refusal.OfField("correction-visited", "enterpriseId", $"该条线索{why}，不能再改对象。请先撤回任务，或另行登记线索。");
         if (correction.Changed(nameof(clue.EnterpriseId)))
             await ChangeEnterprise(correction);
         string[] sharedFields = [nameof(clue.Target), nameof(clue.Place), nameof(clue.Content), nameof(clue.Element)];
@@ -116,7 +116,7 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
     {
         var (clue, work) = (correction.Entity, correction.Work);
         if (!withComplaints && await db.Set<Complaint>().AnyAsync(each => each.ClueId == clue.Id, work.Cancellation))
-            return Refusal.Of("correction-complaint", "这条线索来自举报件。请在举报件上更正或撤回，线索和任务会随之办理。");
+            return Refusal.Of("correction-complaint", "该条线索来自举报件。请在举报件上更正或撤回，线索和任务会随之办理。");
         if (await CheckWithheldVisit(correction) is { } refusal)
             return refusal;
         await informants.Hide(correction);
@@ -128,7 +128,7 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
             if (CorrectTask.WasVisited(task))
                 return Refusal.Of("correction-visited", "执法人员已经到场检查，线索不能撤回。");
             if (task.MergedInto is not null || await db.Clues.EvenWithheld().AnyAsync(each => each.TaskId == task.Id && each.Id != clue.Id, work.Cancellation))
-                correction.NoteUnchanged(name, "还要核查其他线索，照常办理");
+                correction.NoteUnchanged(name, "仍需核查其他线索，照常办理");
             else if (await tasks.Withdraw(correction.IncludeEntity(task), withClue: true) is { } why)
                 return why;
             else
@@ -148,7 +148,7 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
             .Select(task => task.Id)
             .ToList();
         return !correction.IsApproved && await db.WithheldVisits().AnyAsync(visit => pendingTaskIds.Contains(visit.ObjectId), correction.Work.Cancellation)
-            ? Refusal.Of("correction-barred", "线索已经在办理。有错的请告诉大队长，由他更正或撤回。")
+            ? Refusal.Of("correction-barred", "线索已经在办理。如有错误，请联系大队长更正或撤回。")
             : null;
     }
 
@@ -165,7 +165,7 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
             return;
         correction.NoteConsequence("立案期限", clue.FilingDue is { } last ? $"从新的发现时间起算，改为{BeijingTime.InChinese(last)}" : "从新的发现时间起算");
         if (clue.FilingDue > before && before < correction.Work.Today)
-            correction.RequireApproval("原来的立案期限已经过去，更正后会延后");
+            correction.RequireApproval("原来的立案期限已过，更正后会延后");
     }
 
     private async Task ChangeEnterprise(CorrectionContext<Clue> correction)
@@ -219,7 +219,7 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
             taskCorrection.Set(each => each.Element, clue.Element);
         if (correction.GetOldValue(each => each.Content) is { Length: > 0 } content)
             taskCorrection.Set(each => each.Facts, task.Facts.Replace(content, clue.Content, StringComparison.Ordinal), "检查事项", guarded: true);
-        correction.NoteConsequence(name, correction.Changed(nameof(clue.Target)) ? $"对象改为{clue.Target}，地址一并改" : "内容一并改");
+        correction.NoteConsequence(name, correction.Changed(nameof(clue.Target)) ? $"对象改为{clue.Target}，地址一并修改" : "内容一并改");
         return await tasks.Correct(taskCorrection);
     }
 }

@@ -41,7 +41,10 @@ internal sealed class CorrectComplaint(
         it.NeedsApprovalWhen(complaint => complaint.RepliedAt is not null, "已经答复举报人");
         it.AfterChange(correction => correction.Get<CorrectComplaint>().Correct(correction));
         it.Withdraws(correction => correction.Get<CorrectComplaint>().Withdraw(correction));
-        it.NotWithdrawnWhen(complaint => !IsEnteredByHand(complaint), "群众自己在网上提交的举报不能撤回。重复的请并入办理，不属于本部门的请不予受理或转办。");
+        it.NotWithdrawnWhen(
+            complaint => !IsEnteredByHand(complaint),
+            "群众在网上提交的举报不能撤回。如属重复举报，请并入办理；如不属于本部门职责，请不予受理或转办。"
+        );
     }
 
     private static bool IsEnteredByHand(Complaint complaint) => complaint.Channel != Channel.Web;
@@ -71,7 +74,7 @@ internal sealed class CorrectComplaint(
         else if (clue is not null && await UpdateClue(correction, clue) is { } refused)
             return refused;
         if (complaint.OuterNumber is not null && correction.Changed(nameof(complaint.EnterpriseId), nameof(complaint.Reply)))
-            correction.NoteUnchanged("已发给热线的回告", "发出后不能收回；写到了原来内容的，请在热线平台补发更正说明");
+            correction.NoteUnchanged("已发给热线的回告", "发出后不能收回；如涉及原内容，请在热线平台补发更正说明");
         correction.NoteUnchanged("举报人", "举报人的信息仍然封存");
         // Passes the hotline's deadline on to the complaint's present clue.
         if (!correction.IsPreview)
@@ -88,18 +91,18 @@ internal sealed class CorrectComplaint(
             complaint.DueAt = ReceiveComplaint.EarlierOf(complaint.AcceptedAt is null ? complaint.AcceptBy : complaint.CloseBy, complaint.OuterDueAt);
         if (complaint.DueAt == before || complaint.DueAt is not { } due)
         {
-            correction.NoteUnchanged("办理期限", "不因这次更正改变");
+            correction.NoteUnchanged("办理期限", "不因本次更正改变");
             return;
         }
         correction.NoteConsequence("办理期限", $"改为{BeijingTime.InChinese(BeijingTime.DayOf(due))}，线索和任务的期限随之调整");
         if (due > before && before < db.Now)
-            correction.RequireApproval("原来的期限已经过去，更正后会延后");
+            correction.RequireApproval("原来的期限已过，更正后会延后");
     }
 
     private async Task UpdateReplies(CorrectionContext<Complaint> correction)
     {
         var (complaint, old) = (correction.Entity, correction.GetOldValue(each => each.Reply));
-        correction.NoteConsequence("举报人的查询页", "显示更正后的内容；答复的日期和申请复查的期限照旧");
+        correction.NoteConsequence("举报人的查询页", "显示更正后的内容；答复的日期和申请复查的期限不变");
         if (complaint.ClueId is null || !correction.Changed(nameof(complaint.Reply)))
             return;
         var others = (await ListOthersOfClue(complaint, correction.Work.Cancellation)).FindAll(each => each.Reply == old);
@@ -122,10 +125,10 @@ internal sealed class CorrectComplaint(
         if (complaint.OpenAppeal is not { } open)
             return correction.Decide(
                 "已经作出的答复",
-                $"没有为这件举报登记过对{complaint.EnterpriseName}的核查；实际查的就是这家的，不要勾选",
+                $"该举报未登记过对{complaint.EnterpriseName}的核查；如实际核查的就是该企业，请勿勾选",
                 "重新办理，另行核查和答复"
             );
-        correction.NoteUnchanged("已经作出的答复", $"正在{open.Stage.InChinese()}，不重新办理；需要重新办理的，请登记{open.Stage.InChinese()}意见后再更正");
+        correction.NoteUnchanged("已经作出的答复", $"正在{open.Stage.InChinese()}，不重新办理；如需重新办理，请登记{open.Stage.InChinese()}意见后再更正");
         return false;
     }
 
@@ -133,20 +136,20 @@ internal sealed class CorrectComplaint(
     {
         var (complaint, ct, clues) = (correction.Entity, correction.Work.Cancellation, correction.Get<CorrectClue>());
         if (correction.Changed(nameof(complaint.Reply), nameof(complaint.Proved), nameof(complaint.CalledBack)))
-            return Refusal.Of("correction-value", "更正被反映方后可以重新办理。答复、是否属实和回访情况请另行更正，不要一起提交。");
+            return Refusal.Of("correction-value", "更正被反映方后可以重新办理。答复、是否属实和回访情况请另行更正，请勿一起提交。");
         if (clue is not null)
         {
             var others = await ListOthersOfClue(complaint, ct);
             if (others.Count > 0)
-                correction.NoteUnchanged("一并办理的举报", $"{FormatNumbers(others)}不变；也认错了企业的，请逐件更正");
+                correction.NoteUnchanged("一并办理的举报", $"{FormatNumbers(others)}不变；如企业同样有误，请逐件更正");
             if (others.Count > 0 || clue.State != ClueState.Dismissed || await clues.CheckTargetChange(clue, ct) is not null)
-                correction.NoteUnchanged($"线索 {clue.Number}", "线索、任务和笔录保持原样，仍在原来的档案里");
+                correction.NoteUnchanged($"线索 {clue.Number}", "线索、任务和笔录保持原样，仍在原来的档案中");
             else if (await WithdrawDismissedClue(correction, clue) is { } why)
                 return why;
         }
-        correction.NoteConsequence("举报件和举报人的查询页", "回到“办理中”，查清后重新答复；原答复留在办理记录里");
+        correction.NoteConsequence("举报件和举报人的查询页", "回到“办理中”，查清后重新答复；原答复留在办理记录中");
         if (complaint.DueAt < db.Now)
-            correction.NoteConsequence("逾期", "办理期限不重新起算，已经过去，这一件会显示为逾期；热线另给了期限的，请更正来源平台的期限");
+            correction.NoteConsequence("逾期", "办理期限不重新起算且已届满，该举报将显示为逾期；如热线另定期限，请更正来源平台的期限");
         await RegisterNewClue(correction, clue);
         // Every action on a complaint masks its texts, which a preview must not do.
         return correction.IsPreview ? null : await correction.Work.RunAction<Complaint, ResumeComplaint, EmptyRequest>(complaint, new(complaint.Version));
@@ -154,7 +157,7 @@ internal sealed class CorrectComplaint(
 
     private static Task<Refusal?> WithdrawDismissedClue(CorrectionContext<Complaint> correction, Clue clue)
     {
-        correction.NoteConsequence($"线索 {clue.Number}", "已经排除的线索一并撤回，不留在原企业的档案里");
+        correction.NoteConsequence($"线索 {clue.Number}", "已经排除的线索一并撤回，不留在原企业的档案中");
         return correction.Get<CorrectClue>().Withdraw(correction.IncludeEntity(clue), withComplaints: true);
     }
 
@@ -165,10 +168,10 @@ internal sealed class CorrectComplaint(
         var targetChanged = correction.Changed(nameof(complaint.EnterpriseId)) && clue.EnterpriseId != complaint.EnterpriseId;
         if (targetChanged && lockReason is not null)
         {
-            correction.NoteUnchanged(name, $"{lockReason}，线索、任务和笔录保持原样，仍在原来的档案里");
+            correction.NoteUnchanged(name, $"{lockReason}，线索、任务和笔录保持原样，仍在原来的档案中");
             return await DetachFromClue(correction, clue);
         }
-        if (targetChanged && others.Count > 0 && !correction.Decide("一并办理的举报", $"{FormatNumbers(others)}和这一件共用一条线索", "一并改为这家企业"))
+        if (targetChanged && others.Count > 0 && !correction.Decide("一并办理的举报", $"{FormatNumbers(others)}与本举报共用一条线索", "一并改为该企业"))
             return await DetachFromClue(correction, clue);
         // The clue was dismissed because the enterprise was wrong; the right enterprise has not been investigated.
         if (targetChanged && others.Count == 0 && clue.State == ClueState.Dismissed && complaint.State == ComplaintState.Accepted)
@@ -184,7 +187,7 @@ internal sealed class CorrectComplaint(
         if (await RedirectTransfer(correction, clue) is { } refused)
             return refused;
         if (correction.Changed(nameof(complaint.Text), nameof(complaint.Place)))
-            correction.NoteUnchanged(name, "线索里的事项是受理时另写的；也要改的，请在线索上更正");
+            correction.NoteUnchanged(name, "线索中的事项是受理时另行填写的；如需修改，请在线索上更正");
         if (!targetChanged && !elementChanged && !foundAtChanged)
             return null;
         var clueCorrection = correction.IncludeEntity(clue);
@@ -220,7 +223,7 @@ internal sealed class CorrectComplaint(
     private async Task<Refusal?> DetachFromClue(CorrectionContext<Complaint> correction, Clue old)
     {
         correction.Entity.ClueId = null;
-        correction.RequireApproval("举报件要离开原来的线索");
+        correction.RequireApproval("举报件将与原线索解除关联");
         if (correction.Entity.State == ComplaintState.Accepted)
             await RegisterNewClue(correction, old);
         return null;
@@ -255,9 +258,9 @@ internal sealed class CorrectComplaint(
     {
         var (complaint, ct) = (correction.Entity, correction.Work.Cancellation);
         if (await db.Set<Reward>().AnyAsync(each => each.ComplaintId == complaint.Id && each.State != RewardState.Refused, ct))
-            return Refusal.Of("correction-rewarded", "这件举报已经提出奖励，举报人的姓名和电话不能再改。");
+            return Refusal.Of("correction-rewarded", "该举报已经提出奖励，举报人的姓名和电话不能再改。");
         if (correction.Secrets.Values.Any(PersonalText.IsMasked))
-            return Refusal.Of("correction-value", "请填写完整的姓名或电话，不要带星号。");
+            return Refusal.Of("correction-value", "请填写完整的姓名或电话，请勿带星号。");
         var (name, phone) = (correction.Secrets.GetValueOrDefault("name"), correction.Secrets.GetValueOrDefault("phone"));
         var person = await db.Set<Informant>().FirstOrDefaultAsync(each => each.Id == complaint.Id, ct);
         var row = person is null
@@ -277,7 +280,7 @@ internal sealed class CorrectComplaint(
         var mask = await masks.BuildMask((name ?? "", phone ?? ""), complaint.EnterpriseId, [], [complaint.Text, complaint.Place], ct);
         SealInformant.MaskTexts(db, correction.Set(each => each.Named, true).Entity, mask);
         correction.Reason = mask.Hide(correction.Reason);
-        correction.NoteUnchanged("办理记录和存证", "只记改过这一项，不记姓名和电话");
+        correction.NoteUnchanged("办理记录和存证", "仅记录该项已修改，不记录姓名和电话");
         return null;
     }
 
@@ -285,8 +288,8 @@ internal sealed class CorrectComplaint(
     {
         var (complaint, ct) = (correction.Entity, correction.Work.Cancellation);
         if (await db.Set<Reward>().AnyAsync(each => each.ComplaintId == complaint.Id && each.State != RewardState.Refused, ct))
-            return Refusal.Of("correction-rewarded", "这件举报已经提出奖励，不能撤回。");
-        correction.NoteConsequence("举报人的查询页", "这一件的查询码不再查得到");
+            return Refusal.Of("correction-rewarded", "该举报已经提出奖励，不能撤回。");
+        correction.NoteConsequence("举报人的查询页", "该举报的查询码将失效");
         if (complaint.OuterNumber is not null)
             correction.NoteConsequence($"来源编号 {complaint.OuterNumber}", "可以重新登记");
         if (await db.Clues.FirstOrDefaultAsync(each => each.Id == complaint.ClueId, ct) is not { } clue)
@@ -294,10 +297,10 @@ internal sealed class CorrectComplaint(
         var (clues, others, name) = (correction.Get<CorrectClue>(), await ListOthersOfClue(complaint, ct), $"线索 {clue.Number}");
         var visited = !CorrectClue.IsOpenToChange(clue) || (await clues.ListTasks(clue, ct)).Exists(CorrectTask.WasVisited);
         if (visited)
-            correction.RequireApproval("线索已经核查或者处理过");
+            correction.RequireApproval("线索已经核查或处理过");
         if (visited || others.Count > 0)
-            correction.NoteUnchanged(name, visited ? "已经核查或者处理过，保持原样" : $"还要为{FormatNumbers(others)}核查，照常办理");
-        else if (correction.Decide(name, "只为这一件举报登记，还没有人到场", "线索和任务一并撤回"))
+            correction.NoteUnchanged(name, visited ? "已经核查或处理过，保持原样" : $"仍需为{FormatNumbers(others)}核查，照常办理");
+        else if (correction.Decide(name, "仅为该举报登记，尚无人员到场", "线索和任务一并撤回"))
             return await clues.Withdraw(correction.IncludeEntity(clue), withComplaints: true);
         complaint.ClueId = null;
         await afterEachAction.Run(complaint, correction.Work);

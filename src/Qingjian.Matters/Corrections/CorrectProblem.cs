@@ -9,10 +9,10 @@ internal sealed class CorrectProblem(MattersDb db, ISources sources, IUnits unit
     public static void Declare(CorrectionRules<Problem> it)
     {
         it.RequiresAny(Permission.CheckOrders, Permission.TriageClues);
-        it.NotWhen(problem => problem.State == ProblemState.Withdrawn, "问题已经撤销，需要的请重新列入清单。");
+        it.NotWhen(problem => problem.State == ProblemState.Withdrawn, "问题已经撤销，如有需要，请重新列入清单。");
         it.NotFor(
             (problem, caller) => problem.AssignedIn?.StartsWith(caller.Division, StringComparison.Ordinal) == false,
-            "这个问题是上级交办的，由交办的单位更正或撤回。来不及整改的，请申请延期。"
+            "该问题是上级交办的，由交办的单位更正或撤回。如无法按期完成整改，请申请延期。"
         );
         it.EnterpriseField(problem => problem.EnterpriseId, problem => problem.Target).OnlyWhile(IsMovable);
         it.Field(problem => problem.Target).OnlyWhile(problem => problem.EnterpriseId is null);
@@ -39,7 +39,7 @@ internal sealed class CorrectProblem(MattersDb db, ISources sources, IUnits unit
     {
         var problem = correction.Entity;
         if (problem.Owner is { } owner)
-            correction.NoteConsequence(owner, "问题从它的待办和月调度表里撤下；已经发给它的文书请另行告知作废");
+            correction.NoteConsequence(owner, "问题从该单位的待办和月调度表中撤下；已发出的文书请另行告知作废");
         return await correction.Work.RunAction<Problem, WithdrawProblem, EmptyRequest>(problem, new(problem.Version));
     }
 
@@ -50,7 +50,7 @@ internal sealed class CorrectProblem(MattersDb db, ISources sources, IUnits unit
         if (correction.Changed(nameof(problem.EnterpriseId)) && problem.EnterpriseId is null)
         {
             if (problem.Owner == problem.Target)
-                return Refusal.OfField("correction-value", "owner", "责任单位还是这家企业，请一并更正。");
+                return Refusal.OfField("correction-value", "owner", "责任单位仍是该企业，请一并更正。");
             correction.Set(each => each.Target, CorrectClue.UnknownTarget);
         }
         else if (correction.Changed(nameof(problem.EnterpriseId)))
@@ -66,7 +66,7 @@ internal sealed class CorrectProblem(MattersDb db, ISources sources, IUnits unit
         if (correction.Changed(nameof(problem.MendBy)))
         {
             (problem.DelayUntil, problem.DelayReason, problem.DelayAskedBy, problem.DelayAskedAt) = (null, null, null, null);
-            correction.NoteConsequence("是否逾期", $"按{BeijingTime.InChinese(problem.MendBy!.Value)}计算；还没有签发的督办建议和延期申请作罢");
+            correction.NoteConsequence("是否逾期", $"按{BeijingTime.InChinese(problem.MendBy!.Value)}计算；尚未签发的督办建议和延期申请不再办理");
         }
         if (
             correction.Changed(nameof(problem.Matter))
@@ -77,7 +77,7 @@ internal sealed class CorrectProblem(MattersDb db, ISources sources, IUnits unit
             correction.Changed(nameof(problem.Owner), nameof(problem.EnterpriseId))
             || (correction.Changed(nameof(problem.MendBy)) && problem.MendBy >= work.Today);
         if (escalationUnfounded && problem.State is ProblemState.Urged or ProblemState.Summoned or ProblemState.HandedOver)
-            if (correction.Decide($"已经{problem.State.InChinese().TrimStart('已')}", "这一步是按原来的单位或期限作出的", "恢复为整改中"))
+            if (correction.Decide($"已经{problem.State.InChinese().TrimStart('已')}", "该步骤是按原来的单位或期限作出的", "恢复为整改中"))
             {
                 problem.PressedOn = null;
                 if (await work.RunAction<Problem, RelieveProblem, EmptyRequest>(problem, new(problem.Version)) is { } why)

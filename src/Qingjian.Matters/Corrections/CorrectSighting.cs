@@ -25,7 +25,7 @@ internal sealed class CorrectSighting(MattersDb db)
         it.AfterChange(correction => correction.Get<CorrectSighting>().Correct(correction));
         it.Withdraws(correction => correction.Get<CorrectSighting>().Withdraw(correction));
         it.NotWithdrawnWhen(x => x.State == SightingState.Unapproved, "已经当场检查，须先由局领导审批。不予批准以后可以撤回。");
-        it.NotWithdrawnWhen(x => x.State == SightingState.Approved, "检查已经批准，不能撤回。笔录有误的请补正。");
+        it.NotWithdrawnWhen(x => x.State == SightingState.Approved, "检查已经批准，不能撤回。如笔录有误，请补正。");
     }
 
     private async Task<Refusal?> Correct(CorrectionContext<Sighting> correction)
@@ -41,22 +41,22 @@ internal sealed class CorrectSighting(MattersDb db)
         {
             sighting.PartyIdentity = CodeText.Normalise(typed, out _);
             if (IdentityNumber.IsMistyped(sighting.PartyIdentity))
-                return Refusal.OfField("correction-value", "partyIdentity", "身份证号码校验不对，请对照证件核对。");
+                return Refusal.OfField("correction-value", "partyIdentity", "身份证号码校验未通过，请对照证件核对。");
         }
         if (correction.Changed(nameof(sighting.Division)))
             correction
                 .IncludeEntity(await db.Set<Notebook>().SingleAsync(book => book.Id == sighting.NotebookId, ct))
                 .Set(book => book.Division, sighting.Division);
         if (sighting.SecondId is not null)
-            correction.NoteUnchanged("笔录", "签过字的文字不改写，入卷后请另附补正");
+            correction.NoteUnchanged("笔录", "已签字的内容不作修改，入卷后请另附补正");
         if (sighting.EnterpriseId is not null)
-            correction.NoteUnchanged("污染源档案", "请在档案里修改");
+            correction.NoteUnchanged("污染源档案", "请在档案中修改");
         else
             sighting.Target = sighting.PartyName.Length > 0 ? sighting.PartyName : sighting.Place;
 
         var clue = await db.Clues.FirstOrDefaultAsync(each => each.Id == sighting.ClueId, ct);
         if (clue?.CaseId is not null)
-            correction.NoteUnchanged("案件", "当事人请在案件里更正");
+            correction.NoteUnchanged("案件", "当事人请在案件中更正");
         if (clue is null || !correction.Changed(nameof(sighting.Target)) || !CorrectClue.IsOpenToChange(clue))
             return null;
         correction.NoteConsequence($"线索 {clue.Number}", "对象一并改");

@@ -39,10 +39,10 @@ internal sealed class CorrectTask(
         it.AfterChange(correction => correction.Get<CorrectTask>().Correct(correction));
         it.NotCorrected("随线索发起的任务，对象请在线索或举报件上更正。到场以后的内容以笔录为准，请补正笔录。");
         it.Withdraws(correction => correction.Get<CorrectTask>().Withdraw(correction));
-        it.NotWithdrawnWhen(task => WasVisited(task) || task.MergedInto is not null, "已经检查过的任务不能撤回：入企检查是发生过的事实，要如实计数。");
+        it.NotWithdrawnWhen(task => WasVisited(task) || task.MergedInto is not null, "已经检查过的任务不能撤回：入企检查已实际发生，须如实计数。");
         it.NotWithdrawnWhen(
             task => HasExternalOrigin(task) && task.State == TaskState.Dismissed,
-            "任务已经撤销；它属于抽查、行动、案件或回头看，仍要列在那里。"
+            "任务已经撤销；该任务属于抽查、行动、案件或回头看，须保留在相应清单中。"
         );
     }
 
@@ -134,24 +134,24 @@ internal sealed class CorrectTask(
         (task.OuterChannel, task.OuterDueAt) = (null, null);
         var clues = await db.Clues.Where(clue => clue.TaskId == task.Id && clue.State == ClueState.Inspecting).ToListAsync(work.Cancellation);
         foreach (var clue in withClue ? [] : clues)
-            correction.NoteConsequence($"线索 {clue.Number}", "回到已核实，可以另派任务或者排除；它的期限照旧");
+            correction.NoteConsequence($"线索 {clue.Number}", "回到已核实，可以另派任务或排除；期限不变");
         if (IsDispatched(task))
         {
             var relied = await IsReliedOn(task, work);
             if (relied)
                 correction.RequireApproval("任务已经派发");
-            correction.NoteConsequence("执法人员", $"任务从他们的待办和手机上撤下{(relied ? "；批准前不能开始检查" : "")}");
+            correction.NoteConsequence("执法人员", $"任务从相关人员的待办和手机上撤下{(relied ? "；批准前不能开始检查" : "")}");
             if (await budget.CountVisits(task, task.VisitOn ?? work.Today, work.Cancellation) is { } visits)
-                correction.NoteConsequence("今年入企检查次数", $"含已排的：{task.Target} {visits.Made + 1} → {visits.Made} 次");
+                correction.NoteConsequence("今年入企检查次数", $"含已安排的检查：{task.Target} {visits.Made + 1} → {visits.Made} 次");
         }
         if (task.DrawId is not null)
             correction.RequireApproval("任务是随机抽中的");
         if (HasExternalOrigin(task))
-            correction.NoteUnchanged("抽查、行动、案件或回头看", "任务仍列在那里，标为撤销，不算完成");
+            correction.NoteUnchanged("抽查、行动、案件或回头看", "任务仍在清单中，标为撤销，不计为完成");
         foreach (var check in await db.Set<RemoteCheck>().Where(each => each.TaskId == task.Id).ToListAsync(work.Cancellation))
             correction.IncludeEntity(check).Withdraw();
         foreach (var invitation in (await advice.ListFor([task.Id], work.Cancellation)).Where(each => each.Open))
-            correction.NoteUnchanged($"对专家{invitation.Expert}的邀请", "不随任务撤回；不再需要的，请邀请人到“专家咨询”点“撤回邀请”");
+            correction.NoteUnchanged($"对专家{invitation.Expert}的邀请", "不随任务撤回；如不再需要，请邀请人到“专家咨询”点击“撤回邀请”");
         correction.Withdraw(listed: HasExternalOrigin(task));
         var reason = correction.Reason.Length > 0 ? correction.Reason : "登记有误";
         return task.State == TaskState.Dismissed ? null : await work.RunAction<FieldTask, DismissTask, ReasonRequest>(task, new(task.Version, reason));
@@ -173,7 +173,7 @@ internal sealed class CorrectTask(
             return null;
         }
         if (await sources.FindEnterprise(task.EnterpriseId, work.Cancellation) is not { } firm)
-            return Refusal.OfField("check-source", "enterpriseId", "没有找到这家单位，或不在您的管辖范围内。");
+            return Refusal.OfField("check-source", "enterpriseId", "未找到该单位，或不在您的管辖范围内。");
         correction.Set(each => each.OutletId, null).Set(each => each.OutletName, null);
         if (task.ClueId is null && !correction.Changed(nameof(task.Place)))
             correction.Set(each => each.Place, RaisedClues.DescribePlace(firm, outlet: null), "检查地点");
@@ -182,7 +182,7 @@ internal sealed class CorrectTask(
         if (
             task.Matters.Count > 0
             && !task.Matters.SequenceEqual(applicableMatters)
-            && correction.Decide("检查清单", "原来的检查事项是按另一家企业选的", "换为这家企业适用的事项")
+            && correction.Decide("检查清单", "原来的检查事项是按另一家企业选的", "换为该企业适用的事项")
         )
             task.Matters = applicableMatters;
         if (task.FollowsUp)
@@ -206,7 +206,7 @@ internal sealed class CorrectTask(
             .CountAsync(each => each.EnterpriseId == was && each.ClueId == null && each.ProblemId == null, work.Cancellation);
         correction.NoteConsequence(
             "今年入企检查次数",
-            $"含已排的：{correction.GetOldValue(each => each.Target)} {oldFirmVisits} → {oldFirmVisits - 1} 次；{firm.Name} {visits.Made} → {visits.Made + 1} 次"
+            $"含已安排的检查：{correction.GetOldValue(each => each.Target)} {oldFirmVisits} → {oldFirmVisits - 1} 次；{firm.Name} {visits.Made} → {visits.Made + 1} 次"
         );
         return null;
     }

@@ -57,7 +57,7 @@ internal static class DeadlineWhy
     {
         var notes = new List<string>();
         if (known.Provisional)
-            notes.Add("用到尚未发布的年份的暂定工作日历，日期为暂定，不印在文书上。");
+            notes.Add("该年度放假安排尚未发布，按暂定工作日历计算，日期为暂定，不印在文书上。");
         if (known.Rulings.Count > 0)
             notes.Add($"采用的口径：{string.Join("、", known.Rulings)}（待法制确认的设定）。");
         return notes;

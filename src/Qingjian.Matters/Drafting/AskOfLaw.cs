@@ -28,13 +28,13 @@ internal static class AskOfLaw
     {
         var (question, day) = (UserInput.Text(request.Question), request.Day ?? db.Today);
         if (question.Length is 0 or > MaxQuestionLength)
-            return Refusal.OfField("question", "question", $"请写出问题，不超过{MaxQuestionLength}个字。");
+            return Refusal.OfField("question", "question", $"请输入问题，不超过{MaxQuestionLength}个字。");
         var (articles, absent) = ArticlesForQuestion.Find(question, day, statutes, book.Causes(db.Today).ForDivision(db.Caller.DivisionCode));
-        string[] notes = absent.Count == 0 ? [] : [$"{string.Join('、', absent)}可能有关，但系统里没有当日有效的原文，没有提供给模型。"];
+        string[] notes = absent.Count == 0 ? [] : [$"{string.Join('、', absent)}可能有关，但系统中没有当日有效的原文，未提供给模型。"];
         if (articles.Count == 0)
             return Refusal.Of(
                 "draft-no-article",
-                $"没有找到{BeijingTime.InChinese(day)}有效的相关条文，所以没有去问模型。{string.Concat(notes)}请换个说法，或者请法制审核导入法规；查不到不等于没有规定。"
+                $"未找到{BeijingTime.InChinese(day)}有效的相关条文，因此未向模型提问。{string.Concat(notes)}请更换表述，或请法制审核导入法规；未查到不代表没有规定。"
             );
         var sources = new AnswerSources(day, articles, []) { Claimed = new("提问", question) };
         var articleHits = articles.ConvertAll(each => new SearchStatutes.Hit(

@@ -45,7 +45,7 @@ internal static class DraftReply
             Keep = [agency, .. record.Bodies],
         };
         return model.Answer<CheckedDraft>(token =>
-            drafter.Write(question, sources, [.. record.Notes, "只依据笔录；是否属实和此后的责令改正、立案等，请自己补写。"], token)
+            drafter.Write(question, sources, [.. record.Notes, "只依据笔录；是否属实和此后的责令改正、立案等，请自行补充。"], token)
         );
     }
 }

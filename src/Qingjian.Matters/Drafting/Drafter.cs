@@ -29,7 +29,7 @@ internal sealed class Drafter(LanguageModel model, Statutes statutes, DraftTicke
         if (!(await model.Ask(asked, ct)).Try(out var answer, out var why))
             return why;
         if (answer.Text.Length > MaxAnswerLength || AnswerCheck.Check(answer.Text, sources, statutes) is not { Count: > 0 } pieces)
-            return Refusal.Of("draft-unusable", "模型的回答太长或者没有文字，不能用作草稿。请再试一次，或者自己写。");
+            return Refusal.Of("draft-unusable", "模型的回答过长或没有文字，不能用作草稿。请再试一次，或自行撰写。");
         return new CheckedDraft(tickets.Issue(answer.CallId, question.Purpose, question.About.FirstOrDefault() ?? "", pieces), pieces, notes);
     }
 

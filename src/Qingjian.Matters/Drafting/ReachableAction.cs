@@ -9,6 +9,6 @@ internal static class ReachableAction
         var offered = (await workflow.NextActions(entity, ct)).FirstOrDefault(next => next.Act == act);
         return offered is { Blocked: null }
             ? null
-            : Refusal.Of("draft-not-open", offered?.Blocked ?? "这一步现在不由您办理，不能起草。请刷新页面，查看办到了哪一步。");
+            : Refusal.Of("draft-not-open", offered?.Blocked ?? "该步骤现在不由您办理，不能起草。请刷新页面，查看办理进度。");
     }
 }

@@ -20,7 +20,7 @@ internal sealed record RecordSources(List<SourceText> Texts, List<string> Person
             .ThenBy(each => each.Id)
             .ToListAsync(ct);
         if (records.Count == 0)
-            return Refusal.Of("draft-no-record", "没有可用的已封存的检查笔录。助手只按封存的笔录起草；请先封存笔录，或者自己写。");
+            return Refusal.Of("draft-no-record", "没有可用的已封存的检查笔录。助手只按封存的笔录起草；请先封存笔录，或自行撰写。");
         var amendments = await db.Set<InspectionAmendment>().AsNoTracking().Where(each => ids.Contains(each.InspectionId)).ToListAsync(ct);
         List<string> clues = [.. records.Select(each => each.ClueId).Append(clueId).OfType<string>().Distinct()];
         List<string> persons = [.. records.SelectMany(PersonsOf).Where(name => name.Length > 1).Distinct().OrderByDescending(name => name.Length)];
@@ -32,7 +32,7 @@ internal sealed record RecordSources(List<SourceText> Texts, List<string> Person
         List<string> notes = ["提到举报、投诉的句子和询问不提供给模型，草稿可能因此不全。"];
         if (amendments.Count > 0)
             notes.Add(
-                $"笔录有补正{(amendments.RemoveAll(each => partlyOmittedIds.Contains(each.InspectionId)) > 0 ? "，没有提供给模型" : "")}。补正之前的写法也算“找到出处”，请对照补正。"
+                $"笔录有补正{(amendments.RemoveAll(each => partlyOmittedIds.Contains(each.InspectionId)) > 0 ? "，未提供给模型" : "")}。补正之前的写法也视为“找到出处”，请对照补正。"
             );
         var texts =
             from record in records

@@ -67,24 +67,24 @@ internal static class TakeDraft
     private static Outcome<Settled> ApplyDecisions(DraftTickets.Content? draft, IReadOnlyList<Decision> decisions)
     {
         if (draft is null)
-            return Refusal.Of("draft-expired", "这份草稿已经失效，请让助手重新起草。");
+            return Refusal.Of("draft-expired", "该草稿已经失效，请让助手重新起草。");
         var marks = draft.Parts.Index().Where(each => each.Item.Marked).ToDictionary();
         if (
             decisions.Any(each => each is null || !marks.ContainsKey(each.Piece) || !Enum.IsDefined(each.Choice))
             || decisions.CountBy(each => each.Piece).Any(each => each.Value > 1)
         )
-            return Refusal.Of("draft-decisions", "处理意见与草稿的标记对不上，请让助手重新起草。");
+            return Refusal.Of("draft-decisions", "处理意见与草稿的标记不一致，请让助手重新起草。");
         var decided = decisions.ToDictionary(each => each.Piece);
         var struckSentences = decisions.Where(each => each.Choice == MarkChoice.StrikeSentence).Select(each => marks[each.Piece].Sentence).ToHashSet();
         var (texts, lines) = (draft.Parts.Select(part => struckSentences.Contains(part.Sentence) ? "" : part.Text).ToList(), new List<string>());
         foreach (var (at, mark) in marks)
         {
             if ((struckSentences.Contains(mark.Sentence) ? MarkChoice.StrikeSentence : decided.GetValueOrDefault(at)?.Choice) is not { } choice)
-                return Refusal.Of("draft-marks-open", $"“{mark.Text}”没有核对上，还没有处理。请删去、改正，或者核实后确认。");
+                return Refusal.Of("draft-marks-open", $"“{mark.Text}”未通过核对，尚未处理。请删去、改正，或核实后确认。");
             if (choice != MarkChoice.Confirm)
                 texts[at] = choice == MarkChoice.Correct ? UserInput.Text(decided[at].Text) : "";
             if (choice == MarkChoice.Correct && (texts[at].Length is 0 or > MaxCorrectionLength || VisibleText.Clean(texts[at]) == mark.Text))
-                return Refusal.Of("draft-correction", $"请写出“{mark.Text}”应当改成什么，不超过{MaxCorrectionLength}个字；原文没有错的，请选“确认无误”。");
+                return Refusal.Of("draft-correction", $"请填写“{mark.Text}”修改后的内容，不超过{MaxCorrectionLength}个字；如原文无误，请选择“确认无误”。");
             // The new words are not recorded here: they may name an informant, and the form that receives them masks him.
             lines.Add($"{choice.InChinese()}：{mark.Text}");
         }
@@ -92,12 +92,12 @@ internal static class TakeDraft
             string.Join('\n', string.Concat(texts).Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries))
             is not { Length: > 0 } text
         )
-            return Refusal.Of("draft-empty", "草稿已经全部删去，没有可以采用的文字。");
+            return Refusal.Of("draft-empty", "草稿已经全部删去，没有可采用的文字。");
         return new Settled(
             draft.CallId,
             text,
             $"采用助手的草稿（{draft.Purpose}）",
-            lines.Count == 0 ? null : $"{lines.Count}处没有核对上。{string.Join('；', lines)}"
+            lines.Count == 0 ? null : $"{lines.Count}处未通过核对。{string.Join('；', lines)}"
         );
     }
 }

@@ -24,7 +24,7 @@ internal static class CorrectDraw
                 (task.StepDue, task.Escalated) = (newDue, 0);
         }
         if (tasks.Count > 0)
-            correction.NoteConsequence("任务", $"{tasks.Count}项没有办结的任务，办结期限随之调整；已批准的检查日期不变");
+            correction.NoteConsequence("任务", $"{tasks.Count}项未办结的任务，办结期限随之调整；已批准的检查日期不变");
         return null;
     }
 }

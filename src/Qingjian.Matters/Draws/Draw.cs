@@ -81,7 +81,7 @@ internal sealed class Draw : IStateful<DrawState>
     public DateTimeOffset? DrawnAt { get; set; }
 
     /// <summary>Last Beijing day for visits, if one was set.</summary>
-    [FormField("查完的期限", Optional = true)]
+    [FormField("检查完成期限", Optional = true)]
     public DateOnly? VisitBy { get; set; }
 
     /// <summary>Last Beijing day to publish. What is not finished by then follows later.</summary>

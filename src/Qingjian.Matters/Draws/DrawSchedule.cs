@@ -107,7 +107,7 @@ internal sealed class DrawSchedule
 
         DrawCause? CauseOf(FieldTask task) =>
             IsSent(task) ? FindSentCause(task)
-            : placed.Contains(task.Id) || (IsOffSite(task) && CheckTaskFirm(task) is null) ? new(DrawRemedy.Send, "unsent", "还没有派发")
+            : placed.Contains(task.Id) || (IsOffSite(task) && CheckTaskFirm(task) is null) ? new(DrawRemedy.Send, "unsent", "尚未派发")
             : FindUnplacedCause(task);
     }
 
@@ -150,9 +150,9 @@ internal sealed class DrawSchedule
         var listed = Listed(task).ToList();
         var reasons = listed.Select(each =>
             FindRecusal(task, each.Who.PersonId)?.Words
-            ?? (each.Apart ? $"{each.Who.Name}封存时须回避或者上次已抽到这家" : LastHindrance(each.Who.PersonId, task.Division)?.Words)
+            ?? (each.Apart ? $"{each.Who.Name}封存时须回避或上次已抽到该企业" : LastHindrance(each.Who.PersonId, task.Division)?.Words)
         );
-        var count = listed.Count == 0 ? "封存的名录库里没有能在当地执法的人员" : $"封存的名录库里能在当地执法的有{listed.Count}人";
+        var count = listed.Count == 0 ? "封存的名录库中没有能在当地执法的人员" : $"封存的名录库中能在当地执法的有{listed.Count}人";
         return string.Join('；', reasons.OfType<string>().Prepend(count));
     }
 
@@ -166,7 +166,7 @@ internal sealed class DrawSchedule
             return cause;
         if (FindBlockingCause(task) is null && Days.Any(day => AreFree(task.DrawnCrew, task.Division, day)))
             return IsSent(task) ? cause with { Remedy = DrawRemedy.Replan } : FullyBooked;
-        return new(DrawRemedy.ByHand, UnstaffedCode, "检查人员不足，名录库里无人可递补");
+        return new(DrawRemedy.ByHand, UnstaffedCode, "检查人员不足，名录库中无人可递补");
     }
 
     private bool AreFree(IEnumerable<string> people, string division, DateOnly day) => people.All(person => Hindered(person, division, day) is null);
@@ -181,14 +181,14 @@ internal sealed class DrawSchedule
             ?? task.Crew.Select(each => each.PersonId)
                 .Select(each => FindRecusal(task, each) ?? (Hindered(each, task.Division, day) is { } why ? ToCause(each, why) : null))
                 .FirstOrDefault(each => each is not null)
-            ?? (task.VisitOn < Today && task.StepDue < Now ? new DrawCause(DrawRemedy.Replan, "missed", "检查日期已过，还没有到场") : null);
+            ?? (task.VisitOn < Today && task.StepDue < Now ? new DrawCause(DrawRemedy.Replan, "missed", "检查日期已过，尚未到场") : null);
         // Whoever was put in by hand is replaced by hand.
         return cause?.PersonId is { } person && !task.DrawnCrew.Contains(person) ? cause with { Remedy = DrawRemedy.ByHand } : cause;
     }
 
     private DrawCause? FindBlockingCause(FieldTask task) =>
         CheckTaskFirm(task)
-        ?? (task.DrawnCrew.Count < 2 ? new DrawCause(DrawRemedy.Inspector, "vacant", "没有抽到检查人员") : null)
+        ?? (task.DrawnCrew.Count < 2 ? new DrawCause(DrawRemedy.Inspector, "vacant", "未抽到检查人员") : null)
         ?? task.DrawnCrew.Select(person => FindRecusal(task, person)).FirstOrDefault(each => each is not null);
 
     private DrawCause? CheckTaskFirm(FieldTask task) => task.EnterpriseId is { } id ? CheckFirm(Firms.GetValueOrDefault(id)) : null;

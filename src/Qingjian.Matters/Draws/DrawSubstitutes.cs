@@ -18,7 +18,7 @@ internal sealed class DrawSubstitutes(MattersDb db, DrawSchedules schedules, ISo
         var schedule = await schedules.Load(entity, days: null, work.Cancellation);
         var causes = schedule.ListCauses();
         if (causes.Find(each => each.Key == request.Cause) is not { Remedy: DrawRemedy.Inspector or DrawRemedy.Firm or DrawRemedy.Replan } cause)
-            return Refusal.Of("draw-cause-gone", "这个原因已经不存在，或者不用递补，请刷新后再看。");
+            return Refusal.Of("draw-cause-gone", "该原因已经不存在，或无需递补，请刷新后查看。");
         var lists = await db.Set<DrawLists>().AsNoTracking().SingleAsync(each => each.Id == entity.Id, work.Cancellation);
         var round = new Round(
             entity,

@@ -21,15 +21,15 @@ internal static class DrawsModule
                 it.RequiresAny(Permission.DispatchTasks)
                     .Field(draw => draw.VisitBy)
                     .Field(draw => draw.PublishBy)
-                    .NotWhen(draw => draw.State is DrawState.Published or DrawState.Voided, "这次抽查已经结束，不再更正。")
+                    .NotWhen(draw => draw.State is DrawState.Published or DrawState.Voided, "本次抽查已经结束，不再更正。")
                     .MustMeet([
-                        new("correction-value", "查完的期限在抽取和公开之间", "", draw =>
-                            draw.LastVisitDay() < draw.ValueOn || draw.LastVisitDay() > draw.PublishBy ? "查完的期限应在抽取的日期和公开的期限之间。" : null
+                        new("correction-value", "检查完成期限在抽取和公开之间", "", draw =>
+                            draw.LastVisitDay() < draw.ValueOn || draw.LastVisitDay() > draw.PublishBy ? "检查完成期限应在抽取的日期和公开的期限之间。" : null
                         ),
                     ])
                     .NeedsApprovalWhen(_ => true, "期限已经向社会公开")
                     .AfterChange(CorrectDraw.MoveTasks)
-                    .NotCorrected("名单、数量和公开随机数的来源封存后不能改，否则结果无法复算；错了的请作废后重新准备。")
+                    .NotCorrected("名单、数量和公开随机数的来源封存后不能改，否则结果无法复算；如有错误，请作废后重新准备。")
                     .WithdrawnBy("void", "annul")
             )
             .AddKeyedScoped<IDataMigration, CallOffVoidTasks>(DataMigration.VoidDrawTasks)

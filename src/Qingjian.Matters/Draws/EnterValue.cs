@@ -7,7 +7,7 @@ internal sealed class EnterValue : EntityAction<Draw, EnterValue.Request>
     /// <param name="Value">The value as it was published.</param>
     internal sealed record Request(
         long Version,
-        [FormField("公开随机数", MaxLength = 200, Hint = "照公告录入，各数之间空一格，例如：04 11 17 22 28 31 09")] string Value
+        [FormField("公开随机数", MaxLength = 200, Hint = "按公告录入，各数之间空一格，例如：04 11 17 22 28 31 09")] string Value
     ) : IRequest;
 
     public override Task<Refusal?> Guard(Draw entity, UnitOfWork work) =>
@@ -15,7 +15,7 @@ internal sealed class EnterValue : EntityAction<Draw, EnterValue.Request>
             work.Now < (entity.ValueAt ?? BeijingTime.StartOf(entity.ValueOn))
                 ? Refusal.Of(
                     "draw-value-unknown",
-                    $"{entity.ValueName}在{(entity.ValueAt is { } at ? PaperWords.Of(at) : PaperWords.Of(entity.ValueOn))}公布，到时再录入。"
+                    $"{entity.ValueName}在{(entity.ValueAt is { } at ? PaperWords.Of(at) : PaperWords.Of(entity.ValueOn))}公布，请届时录入。"
                 )
                 : null
         );

@@ -43,10 +43,10 @@ internal sealed partial record JointLists(Candidates.Lists Lists, IReadOnlyList<
             return Refusal.OfField(
                 "joint-half",
                 objectRows.Count == 0 ? "jointObjects" : "jointInspectors",
-                "联合抽查要同时有对象和其他部门的检查人员，请补齐，或者都清空。"
+                "联合抽查须同时填写对象和其他部门的检查人员，请补齐，或都清空。"
             );
         if (people.Find(row => row.Length < 2) is [var alone])
-            return Refusal.OfField("joint-inspectors", "jointInspectors", $"“{alone}”这一行要有部门和姓名两项。");
+            return Refusal.OfField("joint-inspectors", "jointInspectors", $"“{alone}”一行须填写部门和姓名两项。");
         people = [.. people.DistinctBy(row => (row[0], row[1]))];
         if (people.CountBy(row => row[0]).FirstOrDefault(each => each.Value < team).Key is { } shortDepartment)
             return Refusal.OfField("joint-inspectors", "jointInspectors", $"{shortDepartment}的检查人员不足{team}名，请补齐。");
@@ -62,7 +62,7 @@ internal sealed partial record JointLists(Candidates.Lists Lists, IReadOnlyList<
             return Refusal.OfField(
                 "joint-objects",
                 "jointObjects",
-                $"{unmatched.Count}家不在本辖区的档案里，请核对名称或者先建档：{string.Join("、", unmatched.Take(5).Select(each => string.Join(' ', each.Row)))}。"
+                $"{unmatched.Count}家不在本辖区的档案中，请核对名称或先建档：{string.Join("、", unmatched.Take(5).Select(each => string.Join(' ', each.Row)))}。"
             );
         // Whoever is exempt from visits stays in the class that is checked off-site.
         var joint = ids.SelectMany(each => each.Ids).ToHashSet();
@@ -88,7 +88,7 @@ internal sealed partial record JointLists(Candidates.Lists Lists, IReadOnlyList<
                 },
                 [.. people.Select((row, at) => new NumberedInspector($"P{at + 1:000}", $"P{at + 1:000}", row[1]) { Department = row[0] })]
             )
-            : Refusal.OfField("joint-objects", "jointObjects", "这些企业都不在本次可抽的名单里（停产、本年度已抽中或者免于现场检查），请换一批。");
+            : Refusal.OfField("joint-objects", "jointObjects", "这些企业都不在本次可抽的名单中（停产、本年度已抽中或免于现场检查），请重新选择。");
     }
 
     // A line that names only the company means all of its plants.

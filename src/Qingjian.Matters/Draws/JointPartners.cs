@@ -39,7 +39,7 @@ internal sealed class JointPartners(MattersDb db, IUnits units)
         foreach (var partner in chosen)
         {
             if (book.Find(partner?.Department, db.Caller.DivisionCode) is not { Own: false } unit)
-                return Refusal.OfField("unit-unknown", "jointInspectors", "请从部门名录中选择本局以外的部门；名录里没有的，先把它加入名录。");
+                return Refusal.OfField("unit-unknown", "jointInspectors", "请从部门名录中选择本局以外的部门；如名录中没有，请先添加。");
             List<string> names =
             [
                 .. (partner!.Inspectors ?? []).Select(name => UserInput.Line(name)).Where(name => name.Length > 0).DistinctBy(UserInput.NameKey),

@@ -13,9 +13,9 @@ internal sealed class KeyCheckSet(MattersDb db, ISources sources) : IStoredDatas
         Grain = Grain.Whole,
         Measures =
         [
-            Measure.Rate<Row>("drawn-rate", "重点单位抽查比例", "这段时间经双随机抽中并已反馈的单位 ÷ 在产的重点排污单位", row => row.ByCity || row.ByCounty),
-            Measure.Rate<Row>("city-rate", "市级抽查比例", "这段时间由市级以上机关抽中并已反馈的单位 ÷ 在产的重点排污单位", row => row.ByCity),
-            Measure.Rate<Row>("county-rate", "区县抽查比例", "这段时间由区县抽中并已反馈的单位 ÷ 在产的重点排污单位", row => row.ByCounty),
+            Measure.Rate<Row>("drawn-rate", "重点单位抽查比例", "该时段经双随机抽中并已反馈的单位 ÷ 在产的重点排污单位", row => row.ByCity || row.ByCounty),
+            Measure.Rate<Row>("city-rate", "市级抽查比例", "该时段由市级以上机关抽中并已反馈的单位 ÷ 在产的重点排污单位", row => row.ByCity),
+            Measure.Rate<Row>("county-rate", "区县抽查比例", "该时段由区县抽中并已反馈的单位 ÷ 在产的重点排污单位", row => row.ByCounty),
         ],
     };
 

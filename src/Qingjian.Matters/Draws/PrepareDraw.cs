@@ -73,7 +73,7 @@ internal static class PrepareDraw
         "公开的期限不过远",
         "",
         it => it.By > it.Today.AddYears(MaxYearsAhead),
-        "期限太远，请核对年份。"
+        "期限过远，请核对年份。"
     )
     {
         Field = "publishBy",
@@ -162,18 +162,18 @@ internal static class PrepareDraw
         var today = db.Today;
         DateTimeOffset? valueAt = request.ValueTime is { } time ? BeijingTime.InstantOf(request.ValueOn.ToDateTime(time)) : null;
         if ((valueAt ?? BeijingTime.StartOf(request.ValueOn)) <= db.Now)
-            return Refusal.OfField("draw-value-known", "valueOn", "这个数现在已经能知道了，请选一个以后才公布的数；今天晚些时候公布的，请写明时刻。");
+            return Refusal.OfField("draw-value-known", "valueOn", "该随机数已经公布，请选择尚未公布的随机数；如今天晚些时候公布，请填写时刻。");
         if (request.PublishBy < request.ValueOn)
             return Refusal.OfField("draw-publish-by", "publishBy", "期限不能早于抽取的日期。");
         if (request.VisitBy < request.ValueOn || request.VisitBy > request.PublishBy)
-            return Refusal.OfField("draw-visit-by", "visitBy", "查完的期限应在抽取的日期和公开的期限之间，请改正。");
+            return Refusal.OfField("draw-visit-by", "visitBy", "检查完成期限应在抽取的日期和公开的期限之间，请改正。");
         if (NotFarOff.CheckNow((request.PublishBy, today)) is { } tooFarOff)
             return tooFarOff;
         if (request.Percents?.Values.Any(percent => percent is < 0 or > 100) == true)
             return Refusal.OfField("draw-count", "counts", "比例应在0到100之间，请改正。");
         var matters = inquiry.Matters(today).Body.ListByCodes(request.Matters ?? []).ToList();
         if (matters.Count < (request.Matters?.Distinct().Count() ?? 0))
-            return Refusal.OfField("draw-matters", "matters", "抽查事项清单里没有所选的事项，请刷新后重新选择。");
+            return Refusal.OfField("draw-matters", "matters", "抽查事项清单中没有所选的事项，请刷新后重新选择。");
         var scope = new DrawScope([.. (request.Labels ?? []).OfType<string>()], [.. (request.Industries ?? []).OfType<string>()], request.Kinds ?? []);
         var candidateLists = await candidates.LoadToday(scope, request.VisitBy ?? request.PublishBy, ct);
         var firms = string.IsNullOrWhiteSpace(request.JointObjects) ? [] : await sources.AllEnterprises(ct);
@@ -263,16 +263,20 @@ internal static class PrepareDraw
                 return Refusal.OfField(
                     "draw-count",
                     "counts",
-                    $"{quota.Name}有{quota.Objects}家，本季度至少抽{quota.Least}家，请把“{quota.Count}”{(quota.Least == quota.Objects ? $"改为{quota.Least}" : "改到这之间")}。"
+                    $"{quota.Name}有{quota.Objects}家，本季度至少抽{quota.Least}家，请将“{quota.Count}”{(quota.Least == quota.Objects ? $"改为{quota.Least}" : "改到这之间")}。"
                 );
         var all = quotas.Sum(quota => quota.Count);
         if (all is 0 or > MaxDrawn)
-            return Refusal.OfField("draw-count", "counts", all == 0 ? "本季度没有需要抽查的对象，要加抽请填写数量。" : $"一次最多抽{MaxDrawn}家，请分县抽取。");
+            return Refusal.OfField(
+                "draw-count",
+                "counts",
+                all == 0 ? "本季度没有需要抽查的对象，如需加抽，请填写数量。" : $"一次最多抽{MaxDrawn}家，请分县抽取。"
+            );
         if (lists.Areas.Count < team)
             return Refusal.OfField(
                 "draw-inspectors",
                 "counts",
-                $"到查完时证件仍有效、在岗的检查人员只有{lists.Areas.Count}名，每家要{team}名，请先补齐人员或者证件。"
+                $"检查期间在岗且证件有效的检查人员仅有{lists.Areas.Count}名，每家需{team}名，请先补齐人员或证件。"
             );
         return quotas;
     }

@@ -17,7 +17,7 @@ internal sealed class PublishDraw(MattersDb db) : EntityAction<Draw, EmptyReques
 
     public override async Task<Refusal?> Guard(Draw entity, UnitOfWork work) =>
         await CountOpenVisits(db, entity.Id, work.Cancellation) is > 0 and var open
-            ? Refusal.Of("draw-unfinished", $"还有{open}家的任务没有办结。现在公开会走漏消息；都办结后自动公开。")
+            ? Refusal.Of("draw-unfinished", $"还有{open}家的任务未办结。此时公开会泄露检查安排；全部办结后将自动公开。")
             : null;
 
     public override async Task<Refusal?> Execute(Draw entity, EmptyRequest request, UnitOfWork work)

@@ -13,7 +13,7 @@ internal sealed class RunDraw(MattersDb db, ISources sources, MakeDrawnTask make
     public override async Task<Refusal?> Execute(Draw entity, EnterValue.Request request, UnitOfWork work)
     {
         if (EnterValue.Normalise(request.Value) != entity.EnteredValue)
-            return Refusal.OfField("draw-value-differs", "value", "与第一人录入的不一致，请对照公告核对；第一人录错的，请退回重录。");
+            return Refusal.OfField("draw-value-differs", "value", "与第一人录入的不一致，请对照公告核对；如第一人录错，请退回重录。");
         entity.Value = entity.EnteredValue;
         var lists = await db.Set<DrawLists>().AsNoTracking().SingleAsync(each => each.Id == entity.Id, work.Cancellation);
         var people = lists.Inspectors.ToDictionary(each => each.Number);

@@ -13,7 +13,7 @@ internal static class SendDrawn
     /// <param name="Most">Stops after so many tasks, for a page that shows progress.</param>
     internal sealed record Request(
         [FormField("开始检查的日期", DaysAhead = 365, Code = "visit-past")] DateOnly VisitOn,
-        [FormField("每人每天最多几家", Optional = true, Hint = "不填则按期限算出最少的家数。")] int? PerDay = null,
+        [FormField("每人每天最多检查家数", Optional = true, Hint = "不填则按期限计算最少家数。")] int? PerDay = null,
         bool Spread = false,
         int? Most = null
     );
@@ -42,7 +42,7 @@ internal static class SendDrawn
         if (FormFields.Validate(request, db.Today) is { } fault)
             return fault;
         if (request.PerDay < 1)
-            return Refusal.OfField("visits-per-day", "perDay", "每人每天至少一家，请改正或者不填。");
+            return Refusal.OfField("visits-per-day", "perDay", "每人每天至少一家，请改正或不填。");
         var schedule = await schedules.Load(draw, schedules.VisitWindow(draw, request.VisitOn), ct);
         var waiting = schedule.Tasks.Where(task => task.State == TaskState.Triaged || (request.Spread && task.State == TaskState.Returned)).ToList();
         var onSite = waiting.Where(task => !schedule.IsOffSite(task)).ToDictionary(task => task.Id);

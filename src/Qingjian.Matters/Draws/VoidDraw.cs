@@ -6,7 +6,7 @@ namespace Qingjian.Matters.Draws;
 internal sealed class VoidDraw(MattersDb db) : EntityAction<Draw, ReasonRequest>
 {
     public override Task<Refusal?> Guard(Draw entity, UnitOfWork work) =>
-        Task.FromResult(entity.PartlyAt is null ? null : Refusal.Of("draw-partly-public", "部分结果已经公开，不能作废；不再检查的，请逐项撤销任务。"));
+        Task.FromResult(entity.PartlyAt is null ? null : Refusal.Of("draw-partly-public", "部分结果已经公开，不能作废；如不再检查，请逐项撤销任务。"));
 
     public override async Task<Refusal?> Execute(Draw entity, ReasonRequest request, UnitOfWork work)
     {

@@ -11,15 +11,15 @@ internal static class BeginDuties
         [Label("生态环境综合执法重点任务")]
         Enforcement,
 
-        [Label("粘贴自己的清单")]
+        [Label("粘贴自定义清单")]
         Own,
     }
 
     internal sealed record Request(
-        [FormField("清单", Hint = "前两份是商洛市的清单，其他地方只作样本")] Template Template,
-        [FormField("完成期限", Hint = "各项都先用这个期限，之后可以逐项调整", DaysAhead = 3650, Code = "duty-due")] DateOnly DueOn,
-        [FormField("清单名称", MaxLength = 60, Optional = true, Hint = "不填用清单原名")] string? Name = null,
-        [FormField("任务", MaxLength = 50_000, Optional = true, Hint = "自己的清单每行一项：任务、牵头单位、配合单位，可从表格复制")] string? Lines = null
+        [FormField("清单", Hint = "前两份是商洛市的清单，其他地区仅供参考")] Template Template,
+        [FormField("完成期限", Hint = "各项默认使用该期限，之后可以逐项调整", DaysAhead = 3650, Code = "duty-due")] DateOnly DueOn,
+        [FormField("清单名称", MaxLength = 60, Optional = true, Hint = "不填则使用清单原名")] string? Name = null,
+        [FormField("任务", MaxLength = 50_000, Optional = true, Hint = "自定义清单每行一项：任务、牵头单位、配合单位，可从表格复制")] string? Lines = null
     );
 
     internal sealed record Begun(int Count);
@@ -56,7 +56,7 @@ internal static class BeginDuties
                 return Refusal.OfField("duty-lines", name.Length == 0 ? "name" : "lines", name.Length == 0 ? "请填写清单名称。" : "请粘贴任务，每行一项。");
             var cells = rows.ConvertAll(line => line.Split(['\t', '，', ',', ';', '；']).Select(UserInput.Text).ToList());
             if (cells.FindIndex(line => line.Count < 2 || line[0].Length == 0 || line[1].Length == 0) is >= 0 and var badRow)
-                return Refusal.OfField("duty-lines", "lines", $"第{badRow + 1}行要有任务和牵头单位两项。");
+                return Refusal.OfField("duty-lines", "lines", $"第{badRow + 1}行须填写任务和牵头单位两项。");
             lines = cells.ConvertAll(line => new DutyLine("", line[0], "", line[1], line.Count > 2 ? line[2] : ""));
         }
         else

@@ -18,7 +18,7 @@ internal static class DutyStateMachine
         .UserAction<ReasonRequest>("drop", "终止", Permission.TriageClues, From(Running).To(Dropped));
 
     private static Refusal? CheckNotReporter(DutyItem item, Caller caller) =>
-        caller.Is(item.ReportedBy) ? Refusal.Of("duty-own", "报进展的人不能自己确认，请由另一人确认。") : null;
+        caller.Is(item.ReportedBy) ? Refusal.Of("duty-own", "进展填报人不能自行确认，请由另一人确认。") : null;
 }
 
 /// <summary>报进展 with its proof. At 100 per cent it waits to be confirmed.</summary>
@@ -28,7 +28,7 @@ internal sealed class ReportProgress(FileStore files) : EntityAction<DutyItem, R
         long Version,
         [FormField("完成比例（%）", Max = 100, Code = "duty-percent")] int Percent,
         [FormField<DutyItem>] string Progress,
-        [FormField("佐证材料", Optional = true, Hint = "完成的必须附上")] IReadOnlyList<string>? FileIds = null
+        [FormField("佐证材料", Optional = true, Hint = "任务完成时必须上传")] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
     public override async Task<Refusal?> Execute(DutyItem entity, Request request, UnitOfWork work)

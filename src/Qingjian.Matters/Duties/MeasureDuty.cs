@@ -24,7 +24,7 @@ internal sealed class MeasureDuty(CountDuty count) : EntityAction<DutyItem, Meas
 {
     internal sealed record Request(
         long Version,
-        [FormField("计算方式", Optional = true, Hint = "每小时重新计算；不选则改回人工报进展")] DutyMeasure? Measure = null
+        [FormField("计算方式", Optional = true, Hint = "每小时重新计算；不选则改回人工填报进展")] DutyMeasure? Measure = null
     ) : IRequest;
 
     public override async Task<Refusal?> Execute(DutyItem entity, Request request, UnitOfWork work)

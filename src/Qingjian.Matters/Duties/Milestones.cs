@@ -15,7 +15,7 @@ internal sealed class AddMilestone : EntityAction<DutyItem, AddMilestone.Request
     public override Task<Refusal?> Execute(DutyItem entity, Request request, UnitOfWork work)
     {
         if (request.DueOn < work.Today || request.DueOn > entity.DueOn)
-            return Task.FromResult<Refusal?>(Refusal.OfField("milestone-day", "dueOn", $"节点的期限在今天和任务的期限{entity.DueOn:yyyy-MM-dd}之间。"));
+            return Task.FromResult<Refusal?>(Refusal.OfField("milestone-day", "dueOn", $"节点的期限应在今天和任务的期限{entity.DueOn:yyyy-MM-dd}之间。"));
         entity.Milestones = [.. entity.Milestones.Append(new(request.Name.Trim(), request.DueOn)).OrderBy(each => each.DueOn)];
         work.AddHistory($"添加节点：{request.DueOn:yyyy-MM-dd}前{request.Name.Trim()}");
         return Task.FromResult<Refusal?>(null);

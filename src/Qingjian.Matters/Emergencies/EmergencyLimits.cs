@@ -78,9 +78,9 @@ internal sealed class EmergencyLimits(IOptions<StorageOptions> storage)
         var limit = FindLimit(entity, point, value.Factor, BeijingTime.DayOf(value.At));
         var unjudged = value with { Over = labSaysOver, Said = labSaysOver, Limit = limit, Number = null };
         if (!UserInput.ReadMeasuredValue(value.Value).Try(out var read, out _))
-            return unjudged with { Open = "数值读不懂" };
+            return unjudged with { Open = "数值无法识别" };
         if (limit is null)
-            return unjudged with { Number = read.Bound == Bound.Exact ? read.Value : null, Open = point.Standard is null ? "点位没有选评价标准" : "没有限值" };
+            return unjudged with { Number = read.Bound == Bound.Exact ? read.Value : null, Open = point.Standard is null ? "点位未选择评价标准" : "没有限值" };
         // Water is reported in the unit of the standard. Air comes in two units a thousand times apart, so its unit is never guessed.
         var (writtenUnit, limitUnit) = (UnitText.Normalise(value.Unit.Length > 0 ? value.Unit : read.Unit), UnitText.Normalise(limit.Unit));
         var ratio =
@@ -88,7 +88,7 @@ internal sealed class EmergencyLimits(IOptions<StorageOptions> storage)
                 ? 1
                 : Units.FindRatio(writtenUnit, limitUnit);
         if (ratio is null)
-            return unjudged with { Open = writtenUnit.Length == 0 ? "没有写单位" : $"单位不能换算为{limit.Unit}" };
+            return unjudged with { Open = writtenUnit.Length == 0 ? "未填写单位" : $"单位不能换算为{limit.Unit}" };
         var converted = read with { Value = read.Value * ratio };
         var over = converted is { Value: null, Bound: Bound.Below } ? limit.Lower > 0 : converted.Exceeds(limit.Lower, limit.Upper);
         return over is { } known
@@ -100,7 +100,7 @@ internal sealed class EmergencyLimits(IOptions<StorageOptions> storage)
             }
             : unjudged with
             {
-                Open = "与限值比不出高低",
+                Open = "无法与限值比较",
             };
     }
 

@@ -5,11 +5,11 @@ internal sealed class DraftWatchPlan : EntityAction<Emergency, DraftWatchPlan.Re
 {
     internal sealed record Request(
         long Version,
-        [FormField("评价标准", Hint = "按受影响水体的功能类别或者环境空气功能区选择")] WatchStandard Standard,
+        [FormField("评价标准", Hint = "按受影响水体的功能类别或环境空气功能区选择")] WatchStandard Standard,
         [FormField("监测项目", MaxLength = 200, Example = "例如：石油类、化学需氧量")] string Factors,
         [FormField("监测间隔（小时）", Min = 0.25, Max = 168, Hint = "初期加密，摸清变化规律后再调整")] double EveryHours,
         [FormField("采样单位或人员", Picker = Picker.People, MaxLength = 100)] string Who,
-        [FormField("是湖泊或者水库", Optional = true)] bool Lake = false
+        [FormField("是湖泊或水库", Optional = true)] bool Lake = false
     ) : IRequest;
 
     public override Task<bool> IsOffered(Emergency entity, UnitOfWork work) => Task.FromResult(entity.Points.Count == 0);
@@ -17,7 +17,7 @@ internal sealed class DraftWatchPlan : EntityAction<Emergency, DraftWatchPlan.Re
     public override Task<Refusal?> Execute(Emergency entity, Request request, UnitOfWork work)
     {
         if (entity.Points.Count > 0)
-            return Task.FromResult<Refusal?>(Refusal.Of("watch-planned", "已经有监测点，请用“布设监测点”增加，或者调整已有的点位。"));
+            return Task.FromResult<Refusal?>(Refusal.Of("watch-planned", "已经有监测点，请用“布设监测点”增加，或调整已有的点位。"));
         string[] names = request.Standard switch
         {
             WatchStandard.Air1 or WatchStandard.Air2 => ["上风向对照点", "事发点", "下风向监测点", "下风向敏感点"],
@@ -57,10 +57,10 @@ internal sealed class AdjustWatchPoint(IDivisions divisions, EmergencyLimits lim
         [FormField("理由", MaxLength = 500)] string Reason,
         [FormField("监测间隔（小时）", Optional = true, Min = 0.25, Max = 168)] double? EveryHours = null,
         [FormField("采样单位或人员", Picker = Picker.People, Optional = true, MaxLength = 100)] string? Who = null,
-        [FormField("是湖泊或者水库", Optional = true)] bool Lake = false,
+        [FormField("是湖泊或水库", Optional = true)] bool Lake = false,
         [FormField("经度", Optional = true, Max = 180)] double? Longitude = null,
         [FormField("纬度", Optional = true, Max = 90)] double? Latitude = null,
-        [FormField("停止监测", Optional = true, Hint = "没有结果的点位，停止后从方案中去掉")] bool Stopped = false
+        [FormField("停止监测", Optional = true, Hint = "尚无结果的点位停止后将从方案中移除")] bool Stopped = false
     ) : IRequest, IHasReason;
 
     public static string DescribePoint(WatchPoint point) =>
@@ -80,7 +80,7 @@ internal sealed class AdjustWatchPoint(IDivisions divisions, EmergencyLimits lim
     public override Task<Refusal?> Execute(Emergency entity, Request request, UnitOfWork work)
     {
         if (entity.Points.FirstOrDefault(each => each.Name == request.Point) is not { } old)
-            return Task.FromResult<Refusal?>(Refusal.Of("watch-unknown", "没有这个点位，请刷新页面。"));
+            return Task.FromResult<Refusal?>(Refusal.Of("watch-unknown", "未找到该点位，请刷新页面。"));
         var stopped = request.Stopped || entity.State != EmergencyState.Responding;
         var updated = old with
         {
@@ -113,9 +113,9 @@ internal sealed class SetWatchLimit(EmergencyLimits limits) : EntityAction<Emerg
     internal sealed record Request(
         long Version,
         [FormField("监测项目", MaxLength = 40, Example = "例如：氯气")] string Factor,
-        [FormField("限值", Optional = true, Min = 0.000000001, Max = 1_000_000_000, Hint = "不填就是取消已经设定的")] decimal? Upper,
+        [FormField("限值", Optional = true, Min = 0.000000001, Max = 1_000_000_000, Hint = "不填表示取消已有设定")] decimal? Upper,
         [FormField("单位", MaxLength = 20, Example = "例如：mg/m³")] string Unit,
-        [FormField("依据", MaxLength = 200, Hint = "参照的标准及其条款，或者专家组的意见")] string Basis
+        [FormField("依据", MaxLength = 200, Hint = "参照的标准及其条款，或专家组的意见")] string Basis
     ) : IRequest;
 
     public override Task<Refusal?> Execute(Emergency entity, Request request, UnitOfWork work)
@@ -145,7 +145,7 @@ internal sealed class StrikeValue : EntityAction<Emergency, StrikeValue.Request>
     public override Task<Refusal?> Execute(Emergency entity, Request request, UnitOfWork work)
     {
         if (entity.Values.FirstOrDefault(each => (each.Round, each.Point, each.Factor) == (request.Round, request.Point, request.Factor)) is not { } wrong)
-            return Task.FromResult<Refusal?>(Refusal.Of("watch-unknown", "没有这个结果，请刷新页面。"));
+            return Task.FromResult<Refusal?>(Refusal.Of("watch-unknown", "未找到该结果，请刷新页面。"));
         entity.Values = [.. entity.Values.Where(each => each != wrong)];
         work.AddHistory($"撤销第{wrong.Round}轮的结果：{wrong.Point} {wrong.Factor} {wrong.Value}{wrong.Unit}");
         return Task.FromResult<Refusal?>(null);

@@ -6,7 +6,7 @@ internal sealed class RecordSupply : EntityAction<Emergency, RecordSupply.Reques
     internal sealed record Request(
         long Version,
         [FormField("物资", MaxLength = 40, Example = "例如：吸油毡")] string Name,
-        [FormField("累计数量", Max = 100_000_000, Hint = "同一来源的同一物资再次登记，以新的数量为准；填0就是去掉")] decimal Amount,
+        [FormField("累计数量", Max = 100_000_000, Hint = "同一来源的同一物资再次登记，以新的数量为准；填0表示移除")] decimal Amount,
         [FormField("单位", MaxLength = 10, Example = "例如：箱")] string Unit,
         [FormField("来源", MaxLength = 100, Example = "例如：市应急物资库")] string From
     ) : IRequest;
@@ -40,7 +40,7 @@ internal sealed class RecordDrill : EntityAction<Emergency, RecordDrill.Request>
     public override Task<Refusal?> Execute(Emergency entity, Request request, UnitOfWork work)
     {
         if (!entity.Drill)
-            return Task.FromResult<Refusal?>(Refusal.Of("not-a-drill", "这是真实的事件，没有演练记录。"));
+            return Task.FromResult<Refusal?>(Refusal.Of("not-a-drill", "该事件不是演练，没有演练记录。"));
         work.AddHistory($"{(entity.DrillNotes is null ? "填写" : "更正")}演练记录：{request.Way.InChinese()}，{request.People}人参加");
         entity.DrillNotes = new(request.Way, request.Units.Trim(), request.People, request.Subjects.Trim(), request.Findings.Trim());
         work.WithReason($"参加单位：{request.Units.Trim()}；科目：{request.Subjects.Trim()}；评估：{request.Findings.Trim()}");

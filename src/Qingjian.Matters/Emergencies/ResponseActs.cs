@@ -11,7 +11,7 @@ internal sealed class DoStep : EntityAction<Emergency, DoStep.Request>
         var name = UserInput.Text(request.Name);
         if (entity.Steps.FirstOrDefault(each => each.Name == name) is not { } step)
             return Task.FromResult<Refusal?>(
-                Refusal.OfField("step-unknown", "name", $"没有这个步骤，步骤有：{string.Join("、", entity.Steps.Select(each => each.Name))}。")
+                Refusal.OfField("step-unknown", "name", $"未找到该步骤，步骤有：{string.Join("、", entity.Steps.Select(each => each.Name))}。")
             );
         if (step.DoneAt is not null)
             return Task.FromResult<Refusal?>(Refusal.OfField("step-done", "name", $"{name}已由{step.By}完成。"));
@@ -28,10 +28,10 @@ internal sealed class AddWatchPoint(IDivisions divisions) : EntityAction<Emergen
         long Version,
         [FormField("点位", MaxLength = 40, Example = "例如：下游500米桥")] string Name,
         [FormField("监测项目", MaxLength = 200, Example = "例如：苯、pH")] string Factors,
-        [FormField("评价标准", Optional = true, Hint = "按水体的功能类别或者环境空气功能区选择")] WatchStandard? Standard = null,
+        [FormField("评价标准", Optional = true, Hint = "按水体的功能类别或环境空气功能区选择")] WatchStandard? Standard = null,
         [FormField("监测间隔（小时）", Optional = true, Min = 0.25, Max = 168)] double? EveryHours = null,
         [FormField("采样单位或人员", Picker = Picker.People, Optional = true, MaxLength = 100)] string? Who = null,
-        [FormField("是湖泊或者水库", Optional = true)] bool Lake = false,
+        [FormField("是湖泊或水库", Optional = true)] bool Lake = false,
         [FormField("经度", Optional = true, Max = 180)] double? Longitude = null,
         [FormField("纬度", Optional = true, Max = 90)] double? Latitude = null
     ) : IRequest;
@@ -40,11 +40,11 @@ internal sealed class AddWatchPoint(IDivisions divisions) : EntityAction<Emergen
     public static Refusal? CheckPoint(Emergency entity, WatchPoint point, WatchPoint? old, IDivisions divisions)
     {
         if (entity.Points.Any(each => each != old && each.Name == point.Name))
-            return Refusal.OfField("watch-known", "name", "已经有这个点位。");
+            return Refusal.OfField("watch-known", "name", "已经有该点位。");
         if (point.Longitude is null != point.Latitude is null)
-            return Refusal.OfField("watch-place", point.Longitude is null ? "longitude" : "latitude", "经度和纬度要一起填写。");
+            return Refusal.OfField("watch-place", point.Longitude is null ? "longitude" : "latitude", "经度和纬度须同时填写。");
         return point is { Longitude: { } lon, Latitude: { } lat } && divisions.Locate(lon, lat) is { } at && at[..4] != entity.Division[..4]
-            ? Refusal.OfField("watch-place", "longitude", $"这个位置在{divisions.NameOf(at)}，请核对经度和纬度。")
+            ? Refusal.OfField("watch-place", "longitude", $"该位置在{divisions.NameOf(at)}，请核对经度和纬度。")
             : null;
     }
 
@@ -75,7 +75,7 @@ internal sealed class EnterRound(EmergencyLimits limits) : EntityAction<Emergenc
 {
     private static readonly Rule<string> ReadableValueRule = new(
         "watch-line",
-        "监测结果是数值或者未检出",
+        "监测结果是数值或未检出",
         "",
         value => !UserInput.ReadMeasuredValue(value).Try(out _, out _),
         "数值看不懂。"
@@ -84,9 +84,9 @@ internal sealed class EnterRound(EmergencyLimits limits) : EntityAction<Emergenc
     internal sealed record Request(
         long Version,
         [FormField("采样时间")] DateTimeOffset At,
-        [FormField("结果", MaxLength = 5000, Hint = "每行一个：点位、项目、数值、单位，可从表格复制；水样不写单位的按mg/L。是否超标按点位的标准判定")]
+        [FormField("结果", MaxLength = 5000, Hint = "每行一个：点位、项目、数值、单位，可从表格复制；水样未填单位时默认为mg/L。是否超标按点位的标准判定")]
             string Lines,
-        [FormField("第几轮", Optional = true, Hint = "不填就是新的一轮")] int? Round = null
+        [FormField("第几轮", Optional = true, Hint = "不填表示新的一轮")] int? Round = null
     ) : IRequest;
 
     public override Task<bool> IsOffered(Emergency entity, UnitOfWork work) => Task.FromResult(entity.Points.Count > 0);
@@ -96,9 +96,9 @@ internal sealed class EnterRound(EmergencyLimits limits) : EntityAction<Emergenc
         var lastRound = entity.Values.Count == 0 ? 0 : entity.Values.Max(each => each.Round);
         var round = request.Round ?? lastRound + 1;
         if (round < 1 || round > lastRound + 1)
-            return Task.FromResult<Refusal?>(Refusal.OfField("watch-round", "round", $"现在到第{lastRound}轮，可以补录以前的，或者录第{lastRound + 1}轮。"));
+            return Task.FromResult<Refusal?>(Refusal.OfField("watch-round", "round", $"当前为第{lastRound}轮，可补录此前轮次，或录入第{lastRound + 1}轮。"));
         if (request.At > work.Now)
-            return Task.FromResult<Refusal?>(Refusal.OfField("watch-time", "at", "采样时间不能晚于现在。"));
+            return Task.FromResult<Refusal?>(Refusal.OfField("watch-time", "at", "采样时间不能晚于当前时间。"));
         var values = new List<WatchValue>();
         foreach (var line in request.Lines.Split('\n').Select(each => each.Trim()).Where(each => each.Length > 0))
         {
@@ -113,7 +113,7 @@ internal sealed class EnterRound(EmergencyLimits limits) : EntityAction<Emergenc
                     Refusal.OfField(
                         "watch-line",
                         "lines",
-                        $"“{line[..Math.Min(40, line.Length)]}”看不懂：要有已布设的点位、项目和数值，例如“下游500米桥 苯 0.02 mg/L”。"
+                        $"“{line[..Math.Min(40, line.Length)]}”无法识别：须包含已布设的点位、项目和数值，例如“下游500米桥 苯 0.02 mg/L”。"
                     )
                 );
             var (key, unit) = (limits.KeyOf(cells[0], work.Today), cells.Count > 2 && cells[2] != "超标" ? cells[2] : "");
@@ -158,7 +158,7 @@ internal sealed class ChangeLevel(EmergencyLaw law) : EntityAction<Emergency, Ch
     public override Task<Refusal?> Execute(Emergency entity, Request request, UnitOfWork work)
     {
         if (entity.Level == request.Level)
-            return Task.FromResult<Refusal?>(Refusal.OfField("level-same", "level", "已经是这个级别。"));
+            return Task.FromResult<Refusal?>(Refusal.OfField("level-same", "level", "已经是该级别。"));
         var times = law.BuildSteps(request.Level, entity.ReportedAt, BeijingTime.DayOf(entity.ReportedAt)).ToDictionary(each => each.Name, each => each.DueAt);
         entity.Steps = [.. entity.Steps.Select(each => each.DoneAt is null && times.TryGetValue(each.Name, out var due) ? each with { DueAt = due } : each)];
         work.AddHistory($"级别由{entity.Level.InChinese()}调整为{request.Level.InChinese()}");
@@ -172,8 +172,8 @@ internal sealed class ReviewEmergency : EntityAction<Emergency, ReviewEmergency.
 {
     internal sealed record Request(
         long Version,
-        [FormField<Emergency>("总结", Hint = "原因、处置中的得失、预案要改什么")] string Lessons,
-        [FormField("损害评估", Optional = true, MaxLength = 2000, Hint = "评估机构、报告编号和直接经济损失；没有评估的不填")] string? Assessment = null
+        [FormField<Emergency>("总结", Hint = "事件原因、处置经验教训和预案修订建议")] string Lessons,
+        [FormField("损害评估", Optional = true, MaxLength = 2000, Hint = "评估机构、报告编号和直接经济损失；未评估的无需填写")] string? Assessment = null
     ) : IRequest;
 
     public override Task<Refusal?> Execute(Emergency entity, Request request, UnitOfWork work)

@@ -41,7 +41,7 @@ internal sealed class ChecklistDrafts(MattersDb db, Rulebook book, IDivisions di
     {
         var flaws = ChecklistFlaws.ListAll(checklist.Form, Codes).ToList();
         if (await IsEditionTaken(checklist, ct))
-            flaws.Insert(0, new(ItemId: null, $"这份清单已经有第{checklist.Edition}版，请填写新的版本号"));
+            flaws.Insert(0, new(ItemId: null, $"该清单已经有第{checklist.Edition}版，请填写新的版本号"));
         return flaws;
     }
 

@@ -41,9 +41,9 @@ internal static class ChecklistFlaws
         if (form.Industries.Count == 0)
             yield return "请选择适用行业";
         foreach (var code in form.Industries.Where(code => codes.FindIndustryName(code) is null))
-            yield return $"没有“{code}”这个行业，请重新选择";
+            yield return $"未找到行业“{code}”，请重新选择";
         if (form.Items.All(each => each.AnswerType == AnswerType.Note))
-            yield return "还没有问题，请至少写一道";
+            yield return "尚无问题，请至少添加一题";
     }
 
     private static IEnumerable<string> CheckQuestion(FormQuestion question, KnownCodes codes)
@@ -58,19 +58,19 @@ internal static class ChecklistFlaws
         if (question.ValidateFactor(codes.FindFactor) is { } factorFlaw)
             yield return factorFlaw;
         if (question.Choices.Count > MaxChoices)
-            yield return $"最多{MaxChoices}个选项，更多的请改用文字题";
+            yield return $"最多{MaxChoices}个选项，如需更多，请改用文字题";
         if (question.Choices.Contains("") || question.Choices.Distinct().Count() < question.Choices.Count)
-            yield return "选项不能空着，也不能重复";
+            yield return "选项不能为空，也不能重复";
         if (question.Facts?.Count > MaxFacts)
-            yield return $"最多{MaxFacts}种情况，更多的请分成几道题";
+            yield return $"最多{MaxFacts}种情况，如需更多，请分成几道题";
         if (question.Range?.Least > question.Range?.Most)
             yield return "最小值大于最大值，请改正";
         if (question.Default is { } offered && question.ValidateAnswer(offered) is not null)
-            yield return "常用答案不是这道题可以有的答案，请改正或者清空";
+            yield return "常用答案不是该题的有效答案，请改正或清空";
         if (question is { AnswerType: AnswerType.Note, Key: true })
-            yield return "说明不用作答，不能设为必答";
+            yield return "说明无需作答，不能设为必答";
         foreach (var code in question.ViolationCodes.Where(code => codes.FindCauseName(code) is null))
-            yield return $"没有“{code}”这个案由，请重新选择";
+            yield return $"未找到案由“{code}”，请重新选择";
         if (question.Evidence.Except(XlsWords.Evidence.Select(each => each.Name)).Any())
             yield return "请重新选择证据种类";
     }
@@ -81,11 +81,11 @@ internal static class ChecklistFlaws
         var previous = index > 0 ? form.Items[index - 1] : null;
         var openRepeat = previous?.AnswerType == AnswerType.Repeat ? previous.Id : previous?.Repeat;
         if (question.Repeat is not null && (question.Repeat != openRepeat || question.Group != previous!.Group || question.AnswerType == AnswerType.Repeat))
-            yield return "逐项填写的问题须连在一起，里面不能再逐项填写";
+            yield return "逐项填写的问题须连在一起，其中不能再逐项填写";
         if (question.AnswerType == AnswerType.Repeat && form.Items.All(each => each.Repeat != question.Id))
-            yield return "逐项填写的分组里还没有问题，请添加";
+            yield return "逐项填写的分组中尚无问题，请添加";
         if (question.GetCondition() is { AnyOf: [] } || question.Constraint is { AnyOf: [] })
-            yield return "条件永远不成立，请改正或者删除";
+            yield return "条件永远不成立，请改正或删除";
         var earlier = form.Items.Take(index).Where(each => each.Repeat is null || each.Repeat == question.Repeat).ToList();
         (string Name, FormCondition? Condition, List<FormQuestion> Seen)[] conditions =
         [
@@ -99,8 +99,8 @@ internal static class ChecklistFlaws
                 visibleQuestions.Find(each => each.Id == test.Item) is not { } testedQuestion
                 || (test.Other is not null && !visibleQuestions.Exists(each => each.Id == test.Other))
             )
-                yield return $"“{name}”所看的题已经删除、排在后面，或者在别的逐项填写的分组里，请重新选择";
+                yield return $"“{name}”所依据的题目已经删除、排在后面，或在其他逐项填写的分组中，请重新选择";
             else if (test.Validate(testedQuestion) is { } flaw)
-                yield return $"“{name}”里，{flaw}，请改正";
+                yield return $"“{name}”中，{flaw}，请改正";
     }
 }

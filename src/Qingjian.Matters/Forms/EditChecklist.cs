@@ -17,7 +17,7 @@ internal sealed class EditChecklist(ChecklistDrafts drafts) : EntityAction<OwnCh
     {
         var items = request.Form.Items;
         if (items.Count > ChecklistFlaws.MaxQuestions || JsonSerializer.Serialize(request.Form, StoredJson.Options).Length > MaxCharacters)
-            return Task.FromResult<Refusal?>(Refusal.Of("checklist-too-large", $"清单太长，最多{ChecklistFlaws.MaxQuestions}题。请按行业分成几份清单。"));
+            return Task.FromResult<Refusal?>(Refusal.Of("checklist-too-large", $"清单过长，最多{ChecklistFlaws.MaxQuestions}题。请按行业分成几份清单。"));
         if (items.Any(each => !ChecklistFlaws.IsName(each.Id)) || items.DistinctBy(each => each.Id).Count() < items.Count)
             return Task.FromResult<Refusal?>(Refusal.Of("checklist-names", "各题的编号须互不相同，只能用文字、数字、下划线、连字符和点。请改正后再保存。"));
         drafts.SetForm(entity, request.Form);

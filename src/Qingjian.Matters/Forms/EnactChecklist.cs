@@ -5,17 +5,17 @@ internal sealed class EnactChecklist(MattersDb db, IDivisions divisions) : Entit
 {
     internal sealed record Request(
         long Version,
-        [FormField("生效日期", Hint = "从这一天起开始的检查使用这一版；已经开始的笔录不变", DaysAhead = 365, Code = "checklist-day")] DateOnly FirstDay
+        [FormField("生效日期", Hint = "从该日起开始的检查使用该版本；已经开始的笔录不变", DaysAhead = 365, Code = "checklist-day")] DateOnly FirstDay
     ) : IRequest;
 
     public override async Task<Refusal?> Guard(OwnChecklist entity, UnitOfWork work)
     {
         if (work.Caller.Is(entity.ImportedBy))
-            return Refusal.Of("checklist-own", "起草或者导入清单的人不能自己启用，请由另一人启用。");
+            return Refusal.Of("checklist-own", "起草或导入清单的人不能自己启用，请由另一人启用。");
         return
             await db.EditionsOf(entity.Division, entity.Code).FirstOrDefaultAsync(each => each.State == ChecklistState.Scheduled, work.Cancellation)
                 is { } waiting
-            ? Refusal.Of("checklist-scheduled", $"第{waiting.Edition}版还在等待生效。请先停用那一版，或者等它生效后再启用。")
+            ? Refusal.Of("checklist-scheduled", $"第{waiting.Edition}版仍在等待生效。请先停用该版本，或待其生效后再启用。")
             : null;
     }
 

@@ -21,7 +21,7 @@ internal static class ImportChecklist
     )
     {
         if (await files.Find([request.FileId], ct) is not [var file])
-            return Refusal.Of("checklist-file", "没有找到上传的文件，请重新选择。");
+            return Refusal.Of("checklist-file", "未找到上传的文件，请重新选择。");
         await using var content = files.Open(file);
         if (!XlsForm.Read(content, drafts.Codes).Try(out var read, out var why))
             return why;

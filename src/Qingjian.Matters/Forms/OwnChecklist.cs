@@ -87,5 +87,5 @@ internal sealed class OwnChecklist : IStateful<ChecklistState>, IShared
         );
 
     public Refusal? CheckAuthor(Caller caller) =>
-        caller.Is(ImportedBy) ? null : Refusal.OfCaller("checklist-author", $"这份草稿由{ImportedByName}起草。要接着改，请复制一份。");
+        caller.Is(ImportedBy) ? null : Refusal.OfCaller("checklist-author", $"该草稿由{ImportedByName}起草。如需继续修改，请复制一份。");
 }

@@ -9,7 +9,7 @@ internal sealed class SubmitChecklist(ChecklistDrafts drafts, MattersDb db) : En
     {
         await db.ClaimUnique(["checklist", entity.Code], work.Cancellation);
         if (await drafts.ListFlaws(entity, work.Cancellation) is [var first, ..] flaws)
-            return Refusal.Of("checklist-flaws", $"清单还有{flaws.Count}处需要修改，请点“修改”逐一改好。第一处：{first.Message}。");
+            return Refusal.Of("checklist-flaws", $"清单还有{flaws.Count}处需要修改，请点击“修改”逐一修改。第一处：{first.Message}。");
         work.AttachDigest(entity.Sha256);
         return null;
     }

@@ -66,7 +66,7 @@ internal sealed class CauseCheck(Statutes statutes, DateOnly today)
     public (TextAgreement Result, string Says) CheckCitation(string cited, StatutoryFine? fine, DateOnly day)
     {
         if (Citation.Parse(cited) is not { } places)
-            return (TextAgreement.Differs, $"读不出“{cited}”是哪一条。请写成“水污染防治法第83条第2项”的样子。");
+            return (TextAgreement.Differs, $"无法识别条款“{cited}”。请按“水污染防治法第83条第2项”的格式填写。");
         var (words, missingArticles) = (new List<string>(), new List<string>());
         foreach (var place in places)
         {
@@ -83,12 +83,12 @@ internal sealed class CauseCheck(Statutes statutes, DateOnly today)
                 return (TextAgreement.Differs, DescribeMissingPart(place, StatuteParagraph.SplitArticle(article)));
         }
         if (missingArticles.Count > 0)
-            return (TextAgreement.NotLoaded, $"{string.Join('、', missingArticles.Distinct())}在{BeijingTime.InChinese(day)}有效的原文还没有导入，没有核对。");
+            return (TextAgreement.NotLoaded, $"{string.Join('、', missingArticles.Distinct())}在{BeijingTime.InChinese(day)}有效的原文尚未导入，未核对。");
         if (fine is null)
             return (TextAgreement.Agrees, "所引条款存在。");
         return IsFineInText(fine, WrittenAmount.FindAll(string.Join('\n', words)))
             ? (TextAgreement.Agrees, $"{fine.InWords()}，与原文一致。")
-            : (TextAgreement.Differs, $"案由写的罚款是{fine.InWords()}，{cited}的原文里没有这个幅度。");
+            : (TextAgreement.Differs, $"案由记载的罚款为{fine.InWords()}，{cited}的原文中没有该幅度。");
     }
 
     private static string DescribeMissingPart(Citation place, IReadOnlyList<StatuteParagraph> paragraphs)
@@ -97,7 +97,7 @@ internal sealed class CauseCheck(Statutes statutes, DateOnly today)
         if (Passage.FindParagraph(place, paragraphs) is { } paragraph)
             return $"{place with { Item = null }}{(paragraph.Items.Count == 0 ? "不分项" : $"只有{paragraph.Items.Count}项")}，没有第{place.Item}项。";
         return place.Paragraph is { } number ? $"{article}只有{paragraphs.Count}款，没有第{number}款。"
-            : paragraphs.Any(each => each.Items.Count > 0) ? $"{article}有几款都分项，请写明是第几款的第{place.Item}项。"
+            : paragraphs.Any(each => each.Items.Count > 0) ? $"{article}有多款分项，请说明是第几款的第{place.Item}项。"
             : $"{article}不分项，没有第{place.Item}项。";
     }
 

@@ -27,7 +27,7 @@ internal static class ReadCited
     public static Outcome<Answer> Handle(string? cite, DateOnly? day, Statutes statutes, TimeProvider clock)
     {
         if (cite is not { Length: <= MaxCitationLength } || Citation.Parse(cite) is not { } places)
-            return Refusal.OfField("citation-unread", "cite", "请把条款写成“水污染防治法第83条第2项”的样子。");
+            return Refusal.OfField("citation-unread", "cite", "请将条款填写为“水污染防治法第83条第2项”的格式。");
         var wordingDay = day ?? BeijingTime.DayOf(clock.GetUtcNow());
         return new Answer([.. places.GroupBy(place => (place.Law, place.Article), (_, same) => BuildArticle([.. same], wordingDay, statutes))]);
     }
@@ -53,7 +53,7 @@ internal static class ReadCited
         var note =
             statutes.Changes.OfType<LawStop>().FirstOrDefault(each => each.HoldsOn(day) && each.Touches(whole)) is { } stop ? $"{stop.Describe()}。"
             : result == TextAgreement.Agrees ? null
-            : result == TextAgreement.NotLoaded ? "这一条的原文还没有导入。法制人员可以在“法规全文”页导入。"
+            : result == TextAgreement.NotLoaded ? "该条的原文尚未导入。法制人员可以在“法规全文”页导入。"
             : says;
         return new(whole.Law, statutes.TitleOf(law), number, $"第{ChineseNumber.Of(number)}条", text?.InForceFrom, lines, note);
     }

@@ -51,7 +51,7 @@ internal sealed class StatutesOpening(MattersDb db, LastCatalogueCheck cachedChe
             lacks.Add(
                 new(
                     $"案由库引用的{check.Missing.Count}部法规还缺原文",
-                    $"导入之前，文书只写条款号，不引原文。还缺：{string.Join('、', check.Missing.Select(law => law.Name))}。",
+                    $"导入之前，文书只写条款号，不引原文。尚缺：{string.Join('、', check.Missing.Select(law => law.Name))}。",
                     "导入法规",
                     "/statutes",
                     Permission.ConfirmRules
@@ -71,7 +71,7 @@ internal sealed class StatutesOpening(MattersDb db, LastCatalogueCheck cachedChe
             lacks.Add(
                 new(
                     $"案由库有{check.Differences.Count}处与原文不一致",
-                    "请改正案由，或者更正导入的文本。",
+                    "请改正案由，或更正导入的文本。",
                     "查看不一致之处",
                     "/statutes",
                     Permission.ConfirmRules

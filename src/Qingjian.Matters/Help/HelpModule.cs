@@ -25,7 +25,7 @@ internal static class HelpModule
             .AddDue<HelpRequest, Rulebook>("答复期限", help => help.State == HelpState.Waiting, help => help.DueAt, AskForHelp.SetDue)
             .AddWorkflow<MattersDb, SelfAudit>(AuditStateMachine.Table)
             .Corrects<SelfAudit>(it =>
-                it.NotCorrected("自查是企业自己的陈述，执法部门不能改写。填错的由企业重新自查。").NotWithdrawn("自查记录属于企业，执法部门不能撤回。")
+                it.NotCorrected("自查是企业自己的陈述，执法部门不能改写。如填写有误，由企业重新自查。").NotWithdrawn("自查记录属于企业，执法部门不能撤回。")
             )
             .AddAttachments<MattersDb, SelfAudit>(nameof(SelfAudit.Problems), Permission.ReadOrders)
             .AddWorkflow<MattersDb, Lesson>(LessonStateMachine.Table)

@@ -70,7 +70,7 @@ internal static class CorrectPast
         var kind = kinds.ForRow(row);
         db.SwitchToPostThat(post => post.May(kind.Duty));
         if (!db.Caller.May(kind.Duty))
-            return Refusal.Of("no-duty", $"当前岗位“{db.Caller.PostTitle}”不能改动{kind.Name}，请换用可以导入它的岗位。").WithStatus(403);
+            return Refusal.Of("no-duty", $"当前岗位“{db.Caller.PostTitle}”不能改动{kind.Name}，请换用有导入权限的岗位。").WithStatus(403);
         return (validationRefusal ?? await change(kind, row));
     }
 }

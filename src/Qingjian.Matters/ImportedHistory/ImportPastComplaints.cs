@@ -73,12 +73,12 @@ internal sealed class ImportPastComplaints(PastImportServices office, Workflow<C
 
     public override Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
-            new(Number, "原来的编号；不填的，同一天收到的相同内容算一件。", Width: 22) { Also = ["编号", "工单编号", "工单号", "受理编号", "交办编号"] },
-            new(Received, "收到举报的那一天；督察信访不填的，按受理编号。", Example: "2025-04-16", Width: 12)
+            new(Number, "原编号；不填时，同一天收到的相同内容计为一件。", Width: 22) { Also = ["编号", "工单编号", "工单号", "受理编号", "交办编号"] },
+            new(Received, "收到举报的日期；督察信访不填时，按受理编号。", Example: "2025-04-16", Width: 12)
             {
                 Also = ["收到时间", "受理时间", "受理日期", "来电时间", "交办时间", "举报时间"],
             },
-            new(From, "举报从哪里来；督察信访可以不填。", Width: 12)
+            new(From, "举报来源；督察信访可以不填。", Width: 12)
             {
                 Also = ["来源渠道", "举报方式", "来源"],
                 Offers = [.. Enum.GetValues<Channel>().Select(each => each.InChinese())],
@@ -88,24 +88,24 @@ internal sealed class ImportPastComplaints(PastImportServices office, Workflow<C
                 Also = ["经过", "诉求内容", "举报内容", "投诉内容", "交办问题基本情况", "内容"],
             },
             new(Nuisance, ComplaintKinds.Hint, Width: 12) { Also = ["污染类型", "问题分类", "问题类别", "类别"] },
-            new(Place, "事情发生在哪里。", Width: 30) { Also = ["事发地点", "事发地址", "详细地址", "地址"] },
+            new(Place, "事发地点。", Width: 30) { Also = ["事发地点", "事发地址", "详细地址", "地址"] },
             new(Firm, "涉及企业的填写全称。", Width: 30) { Also = ["被反映方", "被举报单位", "举报对象", "企业名称", "单位名称"] },
             .. PastReader.PartyColumns,
-            new(Findings, "查到的情况；与处理结果至少填一项。", Width: 50) { Also = ["调查核实情况", "核查情况"] },
+            new(Findings, "调查情况；与处理结果至少填一项。", Width: 50) { Also = ["调查核实情况", "核查情况"] },
             new(Proved, "属实、基本属实和部分属实的，都计入属实率，裁量时计为查实的投诉。", Width: 10)
             {
                 Also = ["属实情况"],
                 Offers = ["属实", "基本属实", "部分属实", "不属实"],
             },
-            new(Result, "怎样处理、怎样答复。", Width: 50) { Also = ["处理情况", "办理情况", "办理结果", "处理和整改情况", "答复", "答复内容"] },
-            new(Ending, "不填为已答复。还没有办结的请用“热线工单”导入。", Width: 12)
+            new(Result, "处理和答复情况。", Width: 50) { Also = ["处理情况", "办理情况", "办理结果", "处理和整改情况", "答复", "答复内容"] },
+            new(Ending, "不填默认为已答复。如尚未办结，请用“热线工单”导入。", Width: 12)
             {
                 Also = ["是否办结", "办结情况", "办结状态", "办理状态"],
                 Offers = [.. Cells.Words(Endings).Take(3)],
             },
-            new(Closed, "答复或者办结的那一天；不详的留空。", Example: "2025-05-06", Width: 12) { Also = ["办结时间", "答复时间", "答复日期"] },
-            new(Due, "和办结日期都有的，计入按期办结率。", Width: 12) { Also = ["办理时限", "办结期限", "回复期限"] },
-            new(Rating, "举报人作了评价的才填。", Width: 10) { Also = ["评价", "是否满意"], Offers = Cells.Words(Ratings) },
+            new(Closed, "答复或办结的日期；不详的留空。", Example: "2025-05-06", Width: 12) { Also = ["办结时间", "答复时间", "答复日期"] },
+            new(Due, "与办结日期均填写时，计入按期办结率。", Width: 12) { Also = ["办理时限", "办结期限", "回复期限"] },
+            new(Rating, "举报人作了评价时填写。", Width: 10) { Also = ["评价", "是否满意"], Offers = Cells.Words(Ratings) },
         ]);
 
     protected override async Task<Func<Cells, Task<PastRow<Complaint>>>> CreateRowReader(CancellationToken ct)
@@ -151,7 +151,7 @@ internal sealed class ImportPastComplaints(PastImportServices office, Workflow<C
             new[] { Findings, Result }.Select(title => ReadOptionalText(nameof(Complaint.Reply), title)).Where(said => said.Length > 0)
         );
         if (reply.Length == 0)
-            cells.AddFault(Result, "请填写处理结果或者调查情况。还没有办结的举报，请用“热线工单”导入。");
+            cells.AddFault(Result, "请填写处理结果或调查情况。尚未办结的举报，请用“热线工单”导入。");
         var (closed, due) = (Reader.ReadDay(cells, Closed, after: (Received, day)), cells.Deadline(Due, day));
         var days = new ComplaintRules.Entry(party.Division, StartOfDay(day), StartOfDay(due), Db.Now);
         cells.AddFault(ComplaintRules.DateRules.ListRefusals(days), ("receivedAt", Received), ("outerDueAt", Due));
@@ -161,9 +161,9 @@ internal sealed class ImportPastComplaints(PastImportServices office, Workflow<C
             cells.Choice(Rating, RatingsOrNone, null)
         );
         if (state == ComplaintState.Accepted)
-            cells.AddFault(Ending, "这件举报还没有办完，不能记为已答复。请用“热线工单”导入，在本系统接着办理；后来已经办结的，请改为“已办结”。");
+            cells.AddFault(Ending, "该举报尚未办结，不能记为已答复。请用“热线工单”导入，在本系统继续办理；如后来已经办结，请改为“已办结”。");
         var place = ReadOptionalText(nameof(Complaint.Place), Place) is { Length: > 0 } typed ? typed : party.Source?.Address ?? "未记载";
-        cells.ReportFilled(Place, party.Source?.Address, "没有填写，取企业地址。", byDefault: true);
+        cells.ReportFilled(Place, party.Source?.Address, "未填写，取企业地址。", byDefault: true);
         cells.ReportFilled(Ending, state.InChinese());
         var mask = InformantMask.SparingFirmPhones([party.Source?.ContactPhone ?? ""], "", "", text, place);
         var masked = FreeTexts
@@ -174,7 +174,7 @@ internal sealed class ImportPastComplaints(PastImportServices office, Workflow<C
             : number.Length > 0 ? PastNumbers.KeyOf(number, on)
             : $"{on.DayNumber}:{PastNumbers.Digest(text)}";
         if (key is not null && nativeKeys.Contains(key))
-            cells.AddFault(Number, "这件举报已经登记在本系统，请在它的页面上办理；不是同一件的，请改一个编号或者不填。");
+            cells.AddFault(Number, "该举报已经登记在本系统，请在举报件页面办理；如不是同一件，请更换编号或留空。");
         return new(key, party, day ?? default, async (id, formerNumber) =>
         {
             var received = BeijingTime.StartOf(day!.Value);

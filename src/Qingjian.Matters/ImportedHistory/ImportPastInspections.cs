@@ -46,7 +46,7 @@ internal sealed partial class ImportPastInspections(PastImportServices office, W
 
     public override Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
-            new(Target, "单位全称，或者工地、点位的名称。", Required: true, Width: 32)
+            new(Target, "单位全称，或工地、点位的名称。", Required: true, Width: 32)
             {
                 Also =
                 [
@@ -63,30 +63,30 @@ internal sealed partial class ImportPastInspections(PastImportServices office, W
                     "抽查企业名称",
                 ],
             },
-            new(Visited, "到现场的那一天。", Required: true, Example: "2026-03-01", Width: 12)
+            new(Visited, "现场检查日期。", Required: true, Example: "2026-03-01", Width: 12)
             {
                 Also = ["检查时间", "执法时间", "执法日期", "日期", "开始时间", "抽查时间", "抽查日期"],
             },
-            new(Number, "原来的任务或者笔录编号；不填的，同一对象同一天算一次。", Width: 24) { Also = ["编号", "任务编号", "笔录编号"] },
+            new(Number, "原来的任务或笔录编号；不填时，同一对象同一天算一次。", Width: 24) { Also = ["编号", "任务编号", "笔录编号"] },
             .. PastReader.PartyColumns,
-            new(Reason, "线索核查和整改复查不计入年度检查频次；不填的计入。", Width: 14)
+            new(Reason, "线索核查和整改复查不计入年度检查频次；不填时计入。", Width: 14)
             {
                 Also = ["任务类型", "任务来源", "检查类别", "起因", "抽查类型"],
                 Offers = [Routine, Drawn, Campaign, ByClue, Recheck],
             },
-            new(Way, "不填为现场检查。", Width: 12) { Also = ["执法方式", "监管方式", "检查形式"], Offers = ["现场检查", "非现场检查"] },
-            new(Element, "水、大气、固体废物等；不填为其他。", Width: 10)
+            new(Way, "不填默认为现场检查。", Width: 12) { Also = ["执法方式", "监管方式", "检查形式"], Offers = ["现场检查", "非现场检查"] },
+            new(Element, "水、大气、固体废物等；不填默认为其他。", Width: 10)
             {
                 Also = ["环境要素"],
                 Offers = [.. law.Sources(Db.Today).Elements.Select(each => each.Name)],
             },
             new(Crew, "姓名，用顿号隔开。", Example: "张三、李四", Width: 18) { Also = ["执法人员", "检查人", "抽查人员", "执法检查人员"] },
-            new(Found, "不填的按检查情况；看不出的不计入发现率。", Width: 12) { Also = ["是否存在问题", "是否违法", "是否查实"], Offers = Cells.YesNo },
-            new(Findings, "看到的情况或者发现的问题。", Width: 50)
+            new(Found, "不填时按检查情况；无法判断的不计入发现率。", Width: 12) { Also = ["是否存在问题", "是否违法", "是否查实"], Offers = Cells.YesNo },
+            new(Findings, "检查情况或发现的问题。", Width: 50)
             {
                 Also = ["检查结果", "检查结论", "存在问题", "发现问题", "检查内容", "抽查结果", "抽查情况", "抽查检查结果"],
             },
-            new(Measures, "当时怎样处理。", Width: 30) { Also = ["处理情况", "处理意见", "整改要求"] },
+            new(Measures, "当时的处理措施。", Width: 30) { Also = ["处理情况", "处理意见", "整改要求"] },
         ]);
 
     protected override async Task<Func<Cells, Task<PastRow<FieldTask>>>> CreateRowReader(CancellationToken ct)
@@ -101,9 +101,9 @@ internal sealed partial class ImportPastInspections(PastImportServices office, W
             PastReader.NoteUnregistered(cells, Target, party);
             var number = cells.ReadLine(Number, 60);
             if (recorded.Contains((number, UserInput.NameKey(party.Name))))
-                cells.MarkKnown(Number, "本系统已经有这份笔录。");
+                cells.MarkKnown(Number, "本系统已经有该笔录。");
             else if (nativeKeys.Contains(PastNumbers.KeyOf(number)))
-                cells.AddFault(Number, "本系统已经有这个编号的任务，不必导入；不是同一次检查的，请改一个编号或者不填。");
+                cells.AddFault(Number, "本系统已经有该编号的任务，不必导入；不是同一次检查的，请更换编号或留空。");
             var (reason, crew) = (ReadReason(cells), await Reader.ReadOfficers(cells, Crew, party.Division, ct));
             var isOffSite = ReadIsOffSite(cells);
             var element =
@@ -118,11 +118,11 @@ internal sealed partial class ImportPastInspections(PastImportServices office, W
             );
             found ??= InferProblemFound(findings);
             if (found is null && findings.Length > 0)
-                cells.Note(Found, "从检查情况看不出是否发现问题，不计入发现率；要计入的请填写这一列。");
+                cells.Note(Found, "从检查情况无法判断是否发现问题，不计入发现率；如需计入，请填写该列。");
             if (cells.Optional(Element) is not null)
                 cells.ReportStored(Element, elements.FirstOrDefault(each => each.Code == element)?.Name ?? "其他");
             if (found is { } any && cells.AsTyped(Found).Length == 0)
-                cells.ReportStored(Found, any ? "是" : "否", "没有填写，按检查情况。");
+                cells.ReportStored(Found, any ? "是" : "否", "未填写，按检查情况。");
             var key =
                 number.Length > 0 ? PastNumbers.KeyOf(number)
                 : day is null || party.Name.Length == 0 ? null
@@ -211,7 +211,7 @@ internal sealed partial class ImportPastInspections(PastImportServices office, W
             return true;
         }
         if (way.Length > 0 && !way.Contains("现场", StringComparison.Ordinal))
-            cells.Note(Way, "看不出是不是非现场检查，按现场检查统计；不对的请改写为“非现场检查”。");
+            cells.Note(Way, "无法判断是否为非现场检查，按现场检查统计；如有误，请改为“非现场检查”。");
         return false;
     }
 

@@ -40,20 +40,20 @@ internal sealed class ImportPastProblems(PastImportServices office, Workflow<Pro
 
     public override Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
-            new(Target, "单位全称，或者工地、点位的名称。", Required: true, Width: 32) { Also = ["企业名称", "单位名称", "问题单位", "点位名称"] },
-            new(Matter, "什么地方存在什么问题。", Required: true, Width: 50) { Also = ["存在问题", "问题描述", "问题内容", "具体问题"] },
-            new(Source, "谁发现的。", Required: true, Choices: ImportProblems.SourceNames, Width: 12) { Also = ["问题来源", "发现渠道"] },
-            new(Found, "发现或者交办的那一天。", Required: true, Example: "2025-03-01", Width: 12) { Also = ["检查日期", "交办日期", "交办时间", "日期"] },
-            new(Number, "原来的编号；不填的，同一对象同一天的相同问题算一个。", Width: 22) { Also = ["编号"] },
+            new(Target, "单位全称，或工地、点位的名称。", Required: true, Width: 32) { Also = ["企业名称", "单位名称", "问题单位", "点位名称"] },
+            new(Matter, "问题所在地点和具体情况。", Required: true, Width: 50) { Also = ["存在问题", "问题描述", "问题内容", "具体问题"] },
+            new(Source, "发现单位或人员。", Required: true, Choices: ImportProblems.SourceNames, Width: 12) { Also = ["问题来源", "发现渠道"] },
+            new(Found, "发现或交办的日期。", Required: true, Example: "2025-03-01", Width: 12) { Also = ["检查日期", "交办日期", "交办时间", "日期"] },
+            new(Number, "原来的编号；不填时，同一对象同一天的相同问题算一个。", Width: 22) { Also = ["编号"] },
             .. PastReader.PartyColumns,
-            new(Place, "不填取企业地址。", Width: 30) { Also = ["详细地址", "地址", "位置"] },
+            new(Place, "不填时取企业地址。", Width: 30) { Also = ["详细地址", "地址", "位置"] },
             new(State, "有销号日期的可以不填。", Width: 10) { Also = ["整改状态", "完成情况"], Offers = [.. OfferedStates.Select(each => each.InChinese())] },
-            new(Owner, "还在整改的必填。", Width: 24) { Also = ["整改单位", "牵头单位", "责任主体"] },
-            new(Demand, "怎样整改。", Width: 40) { Also = ["整改措施", "整改目标"] },
-            new(MendBy, "还在整改的必填；也可以写成“2026年6月底前”。", Example: "2026-06-30", Width: 12) { Also = ["整改时限", "完成时限", "完成期限"] },
-            new(Mending, "已经做了什么。", Width: 40) { Also = ["整改进展", "整改完成情况"] },
-            new(Closed, "验收销号的那一天；不详的留空。", Width: 12) { Also = ["销号时间", "验收日期", "完成日期"] },
-            new(ClosedBy, "姓名或者单位。", Width: 12),
+            new(Owner, "仍在整改时必填。", Width: 24) { Also = ["整改单位", "牵头单位", "责任主体"] },
+            new(Demand, "整改要求。", Width: 40) { Also = ["整改措施", "整改目标"] },
+            new(MendBy, "仍在整改时必填；也可以写成“2026年6月底前”。", Example: "2026-06-30", Width: 12) { Also = ["整改时限", "完成时限", "完成期限"] },
+            new(Mending, "已采取的措施。", Width: 40) { Also = ["整改进展", "整改完成情况"] },
+            new(Closed, "验收销号的日期；不详的留空。", Width: 12) { Also = ["销号时间", "验收日期", "完成日期"] },
+            new(ClosedBy, "姓名或单位。", Width: 12),
         ]);
 
     protected override async Task<Func<Cells, Task<PastRow<Problem>>>> CreateRowReader(CancellationToken ct)
@@ -69,7 +69,7 @@ internal sealed class ImportPastProblems(PastImportServices office, Workflow<Pro
         PastReader.NoteUnregistered(cells, Target, party);
         var (number, matter) = (cells.ReadLine(Number, 60), ReadOptionalText(Matter));
         if (nativeKeys.Contains(PastNumbers.KeyOf(number)))
-            cells.AddFault(Number, "本系统已经有这个编号的问题，不必导入；不是同一个的，请改一个编号或者不填。");
+            cells.AddFault(Number, "本系统已经有该编号的问题，不必导入；不是同一个的，请更换编号或留空。");
         if (matter is null)
             cells.AddFault(Matter, "请填写问题。");
         if (cells.Optional(Source) is null)
@@ -87,19 +87,19 @@ internal sealed class ImportPastProblems(PastImportServices office, Workflow<Pro
         if (due is null && cells.Optional(MendBy) is { } term)
         {
             demand = $"{demand}\n{MendBy}：{ReadOptionalText(MendBy)}".Trim();
-            cells.ReportStored(MendBy, "没有日期", $"“{term}”照原样记在整改要求里。");
+            cells.ReportStored(MendBy, "没有日期", $"“{term}”按原文记入整改要求中。");
         }
         if (cells.Optional(State) is null && closed is null)
-            cells.AddFault(State, "请填写状态，或者销号日期。");
+            cells.AddFault(State, "请填写状态，或销号日期。");
         else if (closed is not null && state != ProblemState.Closed)
-            cells.AddFault(State, "有销号日期，状态却不是已销号，请核对。");
+            cells.AddFault(State, "有销号日期，但状态不是已销号，请核对。");
         cells.AddFault(new[] { ProblemRules.DueAfterFinding }.ListRefusals((day, due)), ("mendBy", MendBy));
         if (state is not (null or ProblemState.Listed or ProblemState.Closed) && (owner is null || due is null))
-            cells.AddFault(owner is null ? Owner : MendBy, "还没有销号的问题，请填写责任单位和整改期限；没有交办的，状态请填待交办。");
+            cells.AddFault(owner is null ? Owner : MendBy, "还没有销号的问题，请填写责任单位和整改期限；没有交办的，状态请填写待交办。");
         else if (state is { } open && ProblemStateMachine.Open.Contains(open) && due < Db.Today)
-            cells.Note(MendBy, "期限已经过去，导入后显示为逾期；系统不会为此自动发出督办、约谈文书。");
-        cells.ReportFilled(Place, party.Source?.Address, "没有填写，取企业地址。", byDefault: true);
-        cells.ReportFilled(State, state?.InChinese(), "没有填写，有销号日期。");
+            cells.Note(MendBy, "期限已过，导入后显示为逾期；系统不会为此自动发出督办、约谈文书。");
+        cells.ReportFilled(Place, party.Source?.Address, "未填写，取企业地址。", byDefault: true);
+        cells.ReportFilled(State, state?.InChinese(), "未填写，有销号日期。");
         var key =
             day is not { } on ? null
             : number.Length > 0 ? PastNumbers.KeyOf(number, on)

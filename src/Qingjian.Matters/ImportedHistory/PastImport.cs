@@ -65,18 +65,18 @@ internal abstract class PastImport<T>(PastImportServices office, Workflow<T> wor
             var cells = new Cells(columns, row);
             if (row.Exported && (listedNumbers ??= [.. await ListedNumbers.ToListAsync(ct)]).Contains(cells.Text(Titles.Key)))
             {
-                cells.MarkKnown(Titles.Key, "这是从本系统导出的记录，已经有了。要更正，请到它自己的页面或者“历史数据”。");
+                cells.MarkKnown(Titles.Key, "这是从本系统导出的记录，系统中已存在。如需更正，请到该记录的页面或“历史数据”中办理。");
                 return cells.ToCheckedRow(NoFields, () => Task.FromResult<AuditRecord?>(null));
             }
             var past = await read(cells);
             BroughtIn? existing = null;
             if (past.Key is { } key && !placeByKey.TryAdd(key, row.DescribePlace()))
-                cells.AddFault(Titles.Key, $"与{placeByKey[key]}是同一条记录；确实不同的，请填写不同的{Titles.Key}。");
+                cells.AddFault(Titles.Key, $"与{placeByKey[key]}是同一条记录；如确实不同，请填写不同的{Titles.Key}。");
             else if (past.Key is not null && known.Rows.TryGetValue(past.Key, out var id))
             {
                 existing = changes ? await Db.Set<BroughtIn>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) : null;
                 if (existing is null)
-                    cells.MarkKnown(Titles.Key, "这条记录已经导入过。");
+                    cells.MarkKnown(Titles.Key, "该条记录已经导入过。");
                 else
                 {
                     // A table with fewer columns does not erase stored values.
@@ -117,7 +117,7 @@ internal abstract class PastImport<T>(PastImportServices office, Workflow<T> wor
 
     public async Task<Refusal?> CheckNotWorkedOn(string id, CancellationToken ct) =>
         (await FindWorkedOn([id], ct)).Count > 0
-            ? Refusal.Of("past-worked-on", "导入以后已经在本系统里继续办理，不能再按表格更正或者撤回。请在它自己的页面上改正或者撤销。")
+            ? Refusal.Of("past-worked-on", "导入以后已经在本系统中继续办理，不能再按表格更正或撤回。请在该记录的页面改正或撤销。")
             : null;
 
     public async Task<Refusal?> Correct(BroughtIn row, IReadOnlyDictionary<string, string> cells, string reason, CancellationToken ct)
@@ -155,7 +155,7 @@ internal abstract class PastImport<T>(PastImportServices office, Workflow<T> wor
                     report.AddKept(line with { Why = "导入以后已经办理。", By = last?.PersonName, At = last?.At });
                 else if (row.ImportId == importId && row.CorrectedBy != importId && corrected.TryGetValue(row.Id, out var at))
                 {
-                    var how = row.CorrectedBy is null ? "确实不要的，请在“历史数据”中单独撤回。" : "要一并撤销，请先撤销后来的那次导入。";
+                    var how = row.CorrectedBy is null ? "如确实不再需要，请在“历史数据”中单独撤回。" : "如需一并撤销，请先撤销后续的导入。";
                     report.AddKept(line with { Why = $"导入以后更正过。{how}", At = at });
                 }
                 else if (row.ImportId == importId)
@@ -210,7 +210,7 @@ internal abstract class PastImport<T>(PastImportServices office, Workflow<T> wor
         var cells = new Cells(columns, row);
         var past = await prepared.Read(cells);
         if (past.Key is { } key && prepared.Known.Rows.GetValueOrDefault(key, importRecord.Id) != importRecord.Id)
-            cells.AddFault(Titles.Key, "已经导入过另一条这样的记录，请核对；重复的那一条请撤回。");
+            cells.AddFault(Titles.Key, "已经导入过另一条相同的记录，请核对并撤回重复的记录。");
         if (!Reader.Lenient)
             prepared.Known.ClaimPaperNumbers(cells, past.Papers, importRecord.Id);
         if (cells.ToCheckedRow(NoFields, () => Task.FromResult<AuditRecord?>(null)).Faults is [var fault, ..])

@@ -9,7 +9,7 @@ internal sealed class PastOpening(MattersDb db, IEnumerable<IPastImport> kinds) 
     private static readonly Dictionary<PastKind, string> RequiredKinds = new()
     {
         [PastKind.Decision] = "以前的处罚不计入违法次数和信用评价，新文号也可能与今年已用的重复。",
-        [PastKind.Inspection] = "今年已经做过的检查不计入企业的年度检查频次。",
+        [PastKind.Inspection] = "今年已开展的检查不计入企业的年度检查频次。",
     };
 
     public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken ct)
@@ -21,13 +21,7 @@ internal sealed class PastOpening(MattersDb db, IEnumerable<IPastImport> kinds) 
         var all = kinds.OrderBy(kind => kind.Kind).ToList();
         var summary = string.Join('，', counts.OrderBy(each => each.Key).Select(each => $"{each.Key.InChinese()} {each.Value} 条"));
         var lacks = all.Where(kind => RequiredKinds.ContainsKey(kind.Kind) && !counts.ContainsKey(kind.Kind))
-            .Select(kind => new OpeningLack(
-                $"还没有导入{kind.Name}",
-                RequiredKinds[kind.Kind],
-                $"导入{kind.Name}",
-                $"/past/import?kind={kind.Key}",
-                kind.Duty
-            ));
+            .Select(kind => new OpeningLack($"尚未导入{kind.Name}", RequiredKinds[kind.Kind], $"导入{kind.Name}", $"/past/import?kind={kind.Key}", kind.Duty));
         return [new(OpeningStep.Past, counts.Count, all.Count, "类", summary, "/past", Permission.DispatchTasks, [.. lacks])];
     }
 }

@@ -35,12 +35,12 @@ internal sealed class PastReader(MattersDb db, ISources sources, IDivisions divi
     /// <summary>The columns that <see cref="ReadParty"/> reads beside the name.</summary>
     public static IEnumerable<TemplateColumn> PartyColumns =>
         [
-            new(Code, "有的请填，用来找到企业档案；9位的组织机构代码也可以，不要填身份证号码。", Width: 22)
+            new(Code, "如有请填写，用于匹配企业档案；也可填写9位组织机构代码，请勿填写身份证号码。", Width: 22)
             {
                 Also = ["信用代码", "行政相对人代码", "组织机构代码", "CF_XDR_SHXYM"],
             },
             new(Plant, "同一家单位登记了几个厂区的，填写其中一个的登记名称。", Width: 24) { Also = ["厂区名称"] },
-            new(Division, "县（市、区）的名称或者6位代码；不填取企业所在地，没有企业的为本单位的区域。", Width: 14)
+            new(Division, "县（市、区）的名称或6位代码；不填时取企业所在地，没有企业的为本单位的区域。", Width: 14)
             {
                 Also = ["所在区县", "所属区县", "县区", "行政区", "行政区域", "区划代码", "县（市、区）"],
             },
@@ -75,7 +75,7 @@ internal sealed class PastReader(MattersDb db, ISources sources, IDivisions divi
             if (source is null)
                 return await check(row) is var plain && asked.Doubts.Count == 0 ? plain : plain with { Doubts = [.. asked.Doubts, .. plain.Doubts] };
             var found = await check(row with { Cells = [.. row.Cells.Select((text, at) => at == plantAt ? source.Name : text)] });
-            var why = asked.Doubts.Count > 0 ? "按您选定的，归入这家企业的档案。" : "与登记的名称只有公司类型不同，归入这家企业的档案。";
+            var why = asked.Doubts.Count > 0 ? "已按您的选择归入该企业的档案。" : "与登记的名称只有公司类型不同，归入该企业的档案。";
             return found with { Row = row, Doubts = [.. asked.Doubts, .. found.Doubts], Stored = [.. found.Stored, new(plantAt, source.Name, why)] };
         };
     }
@@ -95,7 +95,7 @@ internal sealed class PastReader(MattersDb db, ISources sources, IDivisions divi
             : cells.ReadDivision(Division, divisions, db.Caller.Division);
         var source = FindSource(cells, title, name, code, county);
         if (name.Length == 0 && source is null && required)
-            cells.AddFault(title, $"不知道{title}是谁，这一行不能导入。请查对原件，填写全称或者姓名；其他行不受影响，这一行可以下载后补好再上传。");
+            cells.AddFault(title, $"无法确定{title}的身份，该行不能导入。请查对原件，填写全称或姓名；其他行不受影响，该行可以下载后补好再上传。");
         var division = county ?? source?.Division ?? db.Caller.DivisionCode;
         if (!Lenient && (divisions.Find(division) is null || !division.StartsWith(db.Caller.Division, StringComparison.Ordinal)))
             cells.AddFault(Division, "请填写管辖范围内的县（市、区）。");
@@ -104,12 +104,12 @@ internal sealed class PastReader(MattersDb db, ISources sources, IDivisions divi
             divisions,
             division,
             county is not null ? null
-                : source is null ? "没有填写，按您的管辖范围。"
-                : "没有填写，取企业所在地。",
+                : source is null ? "未填写，按您的管辖范围。"
+                : "未填写，取企业所在地。",
             byDefault: county is null && source is not null
         );
         if (name.Length == 0 && cells.Text(title).Length + (source?.Name.Length ?? 0) > 0)
-            cells.ReportStored(title, source?.Name ?? "", source is null ? "不是名称，按没有填写处理。" : "按代码找到。");
+            cells.ReportStored(title, source?.Name ?? "", source is null ? "不是名称，按未填写处理。" : "按代码找到。");
         if (code is not null)
             cells.ReportStored(Code, code);
         return new(name.Length > 0 ? name : source?.Name ?? "", code, source, division);
@@ -119,10 +119,7 @@ internal sealed class PastReader(MattersDb db, ISources sources, IDivisions divi
     public static void NoteUnregistered(Cells cells, string title, PastParty party)
     {
         if (party is { Source: null, Name.Length: > 0 })
-            cells.Note(
-                title,
-                "没有登记为污染源：照常导入，但不进入企业档案和信用评价。是登记过的企业请核对名称或者填写代码；以后登记的，把本表再导入一次就会归入。"
-            );
+            cells.Note(title, "未登记为污染源：照常导入，但不进入企业档案和信用评价。如为已登记企业，请核对名称或填写代码；日后登记的，重新导入本表即可归入。");
     }
 
     /// <summary>The officers of a cell, with 、 between them; 张三（西夏分局） tells namesakes apart.</summary>
@@ -146,7 +143,7 @@ internal sealed class PastReader(MattersDb db, ISources sources, IDivisions divi
                 .Select(name => cardsByName[name].ToList() is [var only] ? new PastOfficer(only.Name, only) : new(name, Card: null)),
         ];
         if (named.Find(one => cardsByName[UserInput.NameKey(one.Name)].Count() > 1 && one.Card is null) is { } namesake)
-            cells.Note(title, $"在岗的有几位“{namesake.Name}”，只记姓名，不计入其中任何一位；要计入的请写成“姓名（机构简称）”。");
+            cells.Note(title, $"有多名在岗人员名为“{namesake.Name}”，仅记录姓名，不计入其中任何一位；如需计入，请填写为“姓名（机构简称）”。");
         cells.ReportStored(title, string.Join('、', named.Select(one => one.Name)));
         return named;
     }
@@ -195,7 +192,7 @@ internal sealed class PastReader(MattersDb db, ISources sources, IDivisions divi
             candidates = named;
         else if (plant is not null)
         {
-            cells.AddFault(Plant, candidates.Count == 0 ? $"没有登记“{plant}”，请核对名称，或者先登记这个厂区。" : DescribePlantChoice(candidates));
+            cells.AddFault(Plant, candidates.Count == 0 ? $"未登记“{plant}”，请核对名称，或先登记该厂区。" : DescribePlantChoice(candidates));
             return null;
         }
         if (candidates.Count > 1 && candidates.FindAll(each => each.Division == county) is [var inCounty])
@@ -209,6 +206,6 @@ internal sealed class PastReader(MattersDb db, ISources sources, IDivisions divi
         return candidates is [var one] ? one : null;
 
         static string DescribePlantChoice(List<SourceEnterprise> plants) =>
-            $"这家单位登记了{string.Join('、', plants.Take(6).Select(each => $"“{each.Name}”（{each.DivisionName}）"))}，请在“{Plant}”中填写其中一个的名称，同名的再填写{Division}。";
+            $"该单位登记了{string.Join('、', plants.Take(6).Select(each => $"“{each.Name}”（{each.DivisionName}）"))}，请在“{Plant}”中填写其中一个的名称，同名的再填写{Division}。";
     }
 }

@@ -42,7 +42,7 @@ internal static class AskForMeasure
         if (await files.CheckFileIds(request.FileIds, ct) is { } lacking)
             return lacking;
         if (await sources.FindEnterprise(request.EnterpriseId, ct) is not { } firm)
-            return Refusal.OfField("measure-firm", "enterpriseId", "没有找到这家企业，或不在您的管辖范围内。");
+            return Refusal.OfField("measure-firm", "enterpriseId", "未找到该企业，或不在您的管辖范围内。");
         var measure = new LinkedMeasure
         {
             Id = NewId.Make(),
@@ -67,7 +67,7 @@ internal sealed class EnforceMeasure(FileStore files) : EntityAction<LinkedMeasu
     internal sealed record Request(
         long Version,
         [FormField<LinkedMeasure>] DateOnly From,
-        [FormField<LinkedMeasure>(Optional = true, Hint = "没有定日期的留空，到时手动解除")] DateOnly? Until = null,
+        [FormField<LinkedMeasure>(Optional = true, Hint = "未确定日期的留空，届时手动解除")] DateOnly? Until = null,
         [FormField("回函", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 

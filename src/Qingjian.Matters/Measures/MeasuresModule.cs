@@ -43,7 +43,7 @@ internal static class MeasuresModule
                     .Field(x => x.Basis)
                     .FieldOnceSet(x => x.From)
                     .FieldOnceSet(x => x.Until)
-                    .MustMeet([new("correction-value", "结束不早于开始", "", x => x.Until < x.From ? "执行到的日期不能早于开始日期。" : null)])
+                    .MustMeet([new("correction-value", "结束不早于开始", "", x => x.Until < x.From ? "执行截止日期不能早于开始日期。" : null)])
                     .NeedsApprovalWhen(x => x.State != MeasureState.Asked, "对方已经答复")
                     .Withdraws()
                     .NotWithdrawnWhen(x => x.State == MeasureState.InForce, "正在执行的措施请先解除。")

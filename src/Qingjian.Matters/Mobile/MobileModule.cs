@@ -19,7 +19,7 @@ internal static class MobileModule
             .AddSingleton<FieldLaw>()
             .AddSingleton<InstallationKeys>()
             .AddWorkflow<MattersDb, Phone>(Phone.Table)
-            .Corrects<Phone>(it => it.NotCorrected("登记的是手机自己生成的密钥。登记错的，报失后重新登记。").WithdrawnBy("lose"));
+            .Corrects<Phone>(it => it.NotCorrected("登记的是手机自动生成的密钥。如登记有误，请报失后重新登记。").WithdrawnBy("lose"));
         services
             .AddWorkflow<MattersDb, Notebook>(NotebookStateMachine.Table)
             .Corrects<Notebook>(it => it.NotCorrected("手机上的现场记录逐条签名，不能改写。入卷后请补正笔录。").WithdrawnBy("set-aside"))

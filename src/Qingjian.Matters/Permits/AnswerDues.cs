@@ -23,7 +23,7 @@ internal sealed class AnswerDues(MattersDb db, PermitCalendar calendar, LiveSign
 
     internal sealed record Claim(
         IReadOnlyList<string> Ids,
-        [FormField("完成情况", MaxLength = 500, Hint = "哪一期的什么事项，哪天、在哪里完成的")] string Remark
+        [FormField("完成情况", MaxLength = 500, Hint = "所属期次、事项名称、完成日期和办理渠道")] string Remark
     );
 
     internal sealed record SelectedDues(IReadOnlyList<string> Ids);

@@ -18,8 +18,8 @@ internal sealed class AnswerPermitQuestions(
 
     internal sealed record Settlement(
         IReadOnlyList<string> Ids,
-        [FormField("核实结论", MaxLength = 500, Hint = "为什么没有问题，是怎样核实的")] string Reason,
-        [FormField("到这一天再问", Optional = true, DaysAhead = 1830, Hint = "尚未投产、正在申领等暂时的情况填写")] DateOnly? AskAgainOn = null
+        [FormField("核实结论", MaxLength = 500, Hint = "认定无问题的理由和核实方式")] string Reason,
+        [FormField("再次提醒日期", Optional = true, DaysAhead = 1830, Hint = "尚未投产、正在申领等暂时的情况填写")] DateOnly? AskAgainOn = null
     );
 
     internal sealed record Demand(

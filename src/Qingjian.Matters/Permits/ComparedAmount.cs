@@ -74,6 +74,6 @@ internal sealed record ComparedAmount(
 
     public string Describe() =>
         $"{Place}{FactorName}报告{RoundTonnes(Reported)}吨，自动监测有效数据累计{RoundTonnes(Measured)}吨"
-        + $"（有效数据占整个报告期的{ValidPercent:0.#}%，联网以前的小时算缺失），少{RoundTonnes(Measured - Reported)}吨"
+        + $"（有效数据占整个报告期的{ValidPercent:0.#}%，联网以前的小时计为缺失），少{RoundTonnes(Measured - Reported)}吨"
         + (HidesExcess ? $"，实测已超过{(Place == ReportedAmount.Plant ? "有实测的排放口合计的" : "")}许可年排放量{RoundTonnes(Permitted)}吨" : "");
 }

@@ -14,8 +14,8 @@ internal static class EnterPermitReport
     /// <param name="Stamp">The stamp of the corrected report, as the page showed it.</param>
     internal sealed record Request(
         [FormField("报告期")] string Period,
-        [FormField("实际排放量", Hint = "单位为吨，也可以写“850千克”。报告写“/”的照写；排放量留空的行不保存。")] IReadOnlyList<Line> Lines,
-        [FormField("提交日期", Optional = true, Hint = "企业在全国平台提交的日期，不知道的不填")] DateOnly? SubmittedOn = null,
+        [FormField("实际排放量", Hint = "单位为吨，也可以写“850千克”。报告写“/”的照填；排放量留空的行不保存。")] IReadOnlyList<Line> Lines,
+        [FormField("提交日期", Optional = true, Hint = "企业在全国平台提交的日期，不详可留空")] DateOnly? SubmittedOn = null,
         string? Replaces = null,
         string? Stamp = null,
         [FormField("更正理由", Optional = true, MaxLength = MaxReasonLength)] string? Reason = null
@@ -23,7 +23,7 @@ internal static class EnterPermitReport
 
     internal sealed record Removal(string Period, string Stamp, [FormField("理由", MaxLength = MaxReasonLength)] string Reason);
 
-    private static Refusal StaleRefusal => Refusal.Of("permit-report-changed", "这份报告刚被更改或者删除，请刷新后再办。");
+    private static Refusal StaleRefusal => Refusal.Of("permit-report-changed", "该报告刚被更改或删除，请刷新后重试。");
 
     [Signals("permits")]
     public static async Task<Refusal?> Save(string id, Request request, MattersDb db, ISources sources, ReportLines reader, CancellationToken ct)
@@ -37,13 +37,13 @@ internal static class EnterPermitReport
             return why;
         await db.ClaimUnique(["permit report", firm.Id, period.Name], ct);
         if (request.Replaces != period.Name && await QueryStoredLines(db, firm.Id, period.Name).AnyAsync(ct))
-            return Refusal.OfField("permit-report-twice", "period", $"{period.Name}的报告已经录入，请打开它更正。");
+            return Refusal.OfField("permit-report-twice", "period", $"{period.Name}的报告已经录入，请打开原记录更正。");
         var oldLines = request.Replaces is null ? [] : await QueryStoredLines(db, firm.Id, request.Replaces).ToListAsync(ct);
         if (request.Replaces is not null && ReportedAmount.ComputeStamp(oldLines) != request.Stamp)
             return StaleRefusal.WithStatus(409);
         var reason = request.Replaces is null ? null : UserInput.Text(request.Reason);
         if (reason?.Length is 0 or > MaxReasonLength)
-            return Refusal.OfField("permit-report-reason", "reason", $"请写明更正理由，不超过{MaxReasonLength}字。");
+            return Refusal.OfField("permit-report-reason", "reason", $"请填写更正理由，不超过{MaxReasonLength}字。");
         List<string> changed = [];
         foreach (var old in oldLines)
             if (!lines.Remove(old.Key(), out var line))
@@ -107,7 +107,7 @@ internal static class EnterPermitReport
             if (!reader.Read(firm, outlets, period, typed.Place, typed.Pollutant, tonnes, request.SubmittedOn).Try(out var line, out var why))
                 return RefuseLines($"第{at + 1}行：{why.Message}");
             if (!lines.TryAdd(line.Id, line))
-                return RefuseLines($"第{at + 1}行：{line.Place}的{line.FactorName}填了两次，请只留一行。");
+                return RefuseLines($"第{at + 1}行：{line.Place}的{line.FactorName}重复，请仅保留一行。");
         }
         return lines.Count == 0 ? RefuseLines("请至少填写一行排放量。") : lines;
 

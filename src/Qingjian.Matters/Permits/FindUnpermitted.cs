@@ -20,7 +20,7 @@ internal sealed record Unpermitted(PermitFile File, PermitLack Lack, string Why)
 {
     public override string Basis => $"{Firm.Industry} {Lack}";
     public override string Facts => $"本局档案中没有经核实的有效排污许可证，登记的行业为{Firm.IndustryName}。{Why}。";
-    public override string Request => "请提供排污许可证或者排污登记回执；都没有的，请说明生产规模、工艺和排污情况。";
+    public override string Request => "请提供排污许可证或排污登记回执；如都没有，请说明生产规模、工艺和排污情况。";
 }
 
 /// <summary>What the tables of other systems say about the permits of registered sources.</summary>
@@ -56,7 +56,7 @@ internal sealed class FindUnpermitted(MattersDb db, PermitFiles files, ISources 
                 .Where(each => !producing[each.Firm.Id].Any(decidedOn => !(decidedOn <= each.File.ValidTo)))
                 .Select(each =>
                     listedPermits[each.Firm.Id].Min(StringComparer.Ordinal) is { } number
-                        ? new(each.File, PermitLack.Incomplete, $"导入的名单里有它的有效许可证{number}，请补入档案")
+                        ? new(each.File, PermitLack.Incomplete, $"导入的名单中有该单位的有效许可证{number}，请补入档案")
                         : each
                 )
                 .OrderBy(each => each.Lack),
@@ -73,7 +73,7 @@ internal sealed class FindUnpermitted(MattersDb db, PermitFiles files, ISources 
                 return new(
                     file,
                     PermitLack.Needed,
-                    $"排污许可分类管理名录第{item.Number}类：该行业应当持证{(file.Entry is null ? "" : "，档案中却是登记管理")}"
+                    $"排污许可分类管理名录第{item.Number}类：该行业应当持证{(file.Entry is null ? "" : "，但档案中为登记管理")}"
                 );
             // Being a key unit is by itself a reason for a permit in many industries, so having registered does not settle it.
             return file.Entry is not null && !keyUnits.Contains(file.Firm.Id) ? null

@@ -30,25 +30,25 @@ internal sealed class ImportPermitReports(MattersDb db, ISources sources, Report
 
     public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
-            new(Owners.EnterpriseTitle, "全称、统一社会信用代码或者许可证编号。", Required: true, Width: 36)
+            new(Owners.EnterpriseTitle, "全称、统一社会信用代码或许可证编号。", Required: true, Width: 36)
             {
                 Also = [.. Owners.EnterpriseHeadings, "排污单位名称", "许可证编号", "排污许可证编号"],
             },
             new(Period, "如2026年第3季度、2026年7月、2026年。", Required: true, Example: "2026年第3季度") { Also = ["报告时段", "报告周期", "报表时间"] },
-            new(OutletKind, "可以不填；“全厂合计”写在这一列的也能读到。"),
-            new(Owners.OutletTitle, "如DA001，或者全厂合计、其他合计。", Example: "DA001")
+            new(OutletKind, "可以不填；“全厂合计”填在该列时也可识别。"),
+            new(Owners.OutletTitle, "如DA001，或全厂合计、其他合计。", Example: "DA001")
             {
                 Also = ["排放口编码", "排放口编码及名称", "排放口编号及名称", "排放口"],
             },
             new(OutletName, "有编号的可以不填。"),
-            new(Pollutant, "名称或者HJ 212编码。", Required: true, Example: "氮氧化物") { Also = ["污染物种类", "污染物名称", "污染因子"] },
+            new(Pollutant, "名称或HJ 212编码。", Required: true, Example: "氮氧化物") { Also = ["污染物种类", "污染物名称", "污染因子"] },
             // 实际排放量 without its unit would also match the first month below that heading.
-            new(Amount, "整个报告期的实际排放量；报告写“/”的照写，不要写0。", Required: true, Example: "131.2")
+            new(Amount, "整个报告期的实际排放量；报告写“/”的照填，请勿填0。", Required: true, Example: "131.2")
             {
                 Also = ["季度合计", "年度合计", "月度合计", "半年合计", "合计", "实际排放量（吨）"],
             },
-            new(Unit, "不填为吨。") { Also = ["单位", "排放量单位"] },
-            new(Submitted, "企业在全国平台提交的日期，不知道的不填。") { Also = ["提交时间", "上报时间"] },
+            new(Unit, "不填默认为吨。") { Also = ["单位", "排放量单位"] },
+            new(Submitted, "企业在全国平台提交的日期，不详可留空。") { Also = ["提交时间", "上报时间"] },
         ]);
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
@@ -62,7 +62,7 @@ internal sealed class ImportPermitReports(MattersDb db, ISources sources, Report
             if (ReadLine(cells, owners) is not { } line)
                 return cells.ToCheckedRow(Titles, () => Task.FromResult<AuditRecord?>(null));
             if (!placeById.TryAdd(line.Id, row.DescribePlace()))
-                cells.AddFault(Pollutant, $"{placeById[line.Id]}已经有{line.Place}的{line.FactorName}，请只留整个报告期的合计。");
+                cells.AddFault(Pollutant, $"{placeById[line.Id]}已经有{line.Place}的{line.FactorName}，请仅保留整个报告期的合计。");
             if (!storedByPeriod.TryGetValue(line.Period, out var periodLines))
                 storedByPeriod[line.Period] = periodLines = (
                     await db.Set<ReportedAmount>().AsNoTracking().Where(each => each.Year == line.Year && each.Period == line.Period).ToListAsync(ct)
@@ -80,7 +80,7 @@ internal sealed class ImportPermitReports(MattersDb db, ISources sources, Report
                     new(titles.IndexOf(Submitted), $"{existingLine.SubmittedOn:O}", $"{line.SubmittedOn:O}"),
                 }.FindAll(each => each.From != each.To);
             if (differences is { Count: > 0 } && !changes)
-                cells.AddFault(Amount, "这一行已经录入，内容不同；要按文件更改，请勾选“更改已登记的内容”。");
+                cells.AddFault(Amount, "该行已经录入，内容不同；如需按文件更改，请勾选“更改已登记的内容”。");
             return cells.ToCheckedRow(Titles, SaveLine) with { Changes = differences };
 
             Task<AuditRecord?> SaveLine()
@@ -125,11 +125,11 @@ internal sealed class ImportPermitReports(MattersDb db, ISources sources, Report
         cells.ReportStored(Period, period.Name);
         cells.ReportStored(Owners.OutletTitle, line.Place);
         if (line.Place is ['D', ..] && owners.OutletsOf(firm).All(outlet => outlet.Code != line.Place))
-            cells.Note("place", "档案里没有这个排放口：照录，不与实测比对。");
+            cells.Note("place", "档案中没有该排放口：按原文录入，不与实测比对。");
         if (line.Factor == line.FactorName)
-            cells.Note("pollutant", "对不上唯一的监测因子：照录，不与实测比对。");
+            cells.Note("pollutant", "无法对应到唯一的监测因子：按原文录入，不与实测比对。");
         if (tonnes is null && cells.IsGood)
-            cells.Note("amount", "报告没有给出数值，不按0计。");
+            cells.Note("amount", "报告未给出数值，不按0计。");
         return line;
     }
 

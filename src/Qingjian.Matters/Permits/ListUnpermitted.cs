@@ -48,7 +48,7 @@ internal static class ListUnpermitted
         ["enterpriseName"] = new("企业", 32),
         ["industryName"] = new("行业", 20),
         ["state"] = new("状态", 14) { FormatAs = CellKind.State },
-        ["why"] = new("为什么列出", 52),
+        ["why"] = new("列出原因", 52),
         ["remark"] = new("处理情况", 28),
         ["askAgainOn"] = new("再问日期") { Hidden = true },
         ["divisionName"] = new("区县", 16) { Hidden = true },

@@ -12,7 +12,7 @@ internal sealed class PermitDoubts(MattersDb db, FindUnpermitted unpermitted, Co
         [
             .. from lack in await unpermitted.ListUnpermitted(enterpriseId, ct)
             where lack.Lack is PermitLack.Needed or PermitLack.Expired && IsOpen(notes.GetStatus(lack).State)
-            select new SourceDoubt("档案里没有有效的排污许可证", lack.Why, path),
+            select new SourceDoubt("档案中没有有效的排污许可证", lack.Why, path),
             .. from gap in await reports.FindGaps(enterpriseId, ct)
             where IsOpen(notes.GetStatus(gap).State)
             select new SourceDoubt("执行报告的排放量低于实测", gap.Facts, path),

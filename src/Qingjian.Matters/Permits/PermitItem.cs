@@ -31,10 +31,7 @@ internal sealed record PermitTally(int Done, int Skipped)
     private const int MaxItems = 1000;
 
     public static Refusal NothingToDo =>
-        Refusal.Of(
-            "permit-nothing",
-            "所选事项已经办过，或者时间未到（未开始的不提醒，报告期未结束的不能记为完成，期限未过的不能记为逾期），请刷新后查看它们的状态。"
-        );
+        Refusal.Of("permit-nothing", "所选事项已办理，或时间未到（未开始的不提醒，报告期未结束的不能记为完成，期限未过的不能记为逾期），请刷新后查看其状态。");
 
     public static Refusal? CheckSelection(IReadOnlyList<string> ids) =>
         ids.Count is 0 or > MaxItems ? Refusal.Of("permit-choose", $"请选择1至{MaxItems}项。") : null;

@@ -49,11 +49,11 @@ internal readonly partial record struct PermitPeriod(DateOnly First, int Months)
     public static Outcome<PermitPeriod> ReadReportPeriod(string typed, DateOnly? submittedOn, DateOnly today)
     {
         if (Read(typed) is not { } period)
-            return Refusal.OfField("permit-period", "period", "请写明报告期，如2026年第3季度、2026年7月、2026年；被表格软件改成日期的，请把该列设为文本。");
+            return Refusal.OfField("permit-period", "period", "请填写报告期，如2026年第3季度、2026年7月、2026年；如被表格软件改成日期，请将该列设为文本。");
         if (period.Last >= today)
             return Refusal.OfField("permit-period", "period", $"{period.Name}尚未结束，请核对报告期。");
         if (submittedOn < period.Last || submittedOn > today)
-            return Refusal.OfField("permit-submitted", "submittedOn", "提交日期不能早于报告期末，也不能晚于今天；不知道的不填。");
+            return Refusal.OfField("permit-submitted", "submittedOn", "提交日期不能早于报告期末，也不能晚于今天；不详可留空。");
         return period;
     }
 

@@ -65,7 +65,7 @@ internal static class PermitVisits
         )
             return Refusal.NotFound;
         if (!PlannedStates.Contains(task.State))
-            return Refusal.Of("permit-visit-begun", "这次检查已经开始或者结束，清单不再改变；请另行派发检查。");
+            return Refusal.Of("permit-visit-begun", "本次检查已经开始或结束，清单不再改变；请另行派发检查。");
         if (task.DrawId is not null)
             return Refusal.Of("permit-visit-drawn", "双随机抽查的事项在抽取时已经确定；请另行发起任务。");
         db.ExpectVersion(task, request.Version);

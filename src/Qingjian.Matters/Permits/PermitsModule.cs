@@ -33,7 +33,7 @@ internal static class PermitsModule
             .AddScoped<Platform.Core.Undo.UndoRule, UndoPermitDues>()
             .AddScoped<IInboxSource, PermitInbox>()
             .AddMessageKind(RemindOfPermits.Kind, "许可事项提醒")
-            .AddMessageKind(AnswerPermitQuestions.MessageKind, "许可情况问询")
+            .AddMessageKind(AnswerPermitQuestions.MessageKind, "许可情况核实")
             .AddRecurring<KeepPermitDues>(TimeSpan.FromMinutes(10))
             .AddRecurring<RemindOfPermits>(TimeSpan.FromHours(3));
 

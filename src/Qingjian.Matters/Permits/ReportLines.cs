@@ -18,12 +18,12 @@ internal sealed partial class ReportLines(MattersDb db, FactorWords words, ISour
     )
     {
         if (FindPlace(UserInput.NameKey(place), outlets) is not { Length: <= LongestName } placeCode)
-            return Refusal.OfField("permit-place", "place", "请填写一个排放口的编号（如DA001），或者“全厂合计”“其他合计”。");
+            return Refusal.OfField("permit-place", "place", "请填写一个排放口的编号（如DA001），或“全厂合计”“其他合计”。");
         var name = UserInput.Line(UserInput.TextOrEmpty(pollutant));
         if (name.Length is 0 or > LongestName)
             return Refusal.OfField("permit-pollutant", "pollutant", $"请填写污染物，不超过{LongestName}个字。");
         if (tonnes is < 0 or > MaxTonnes)
-            return Refusal.OfField("permit-amount", "amount", "排放量是负数或者过大，请核对数值和单位。");
+            return Refusal.OfField("permit-amount", "amount", "排放量是负数或过大，请核对数值和单位。");
         var factor = FindFactorCode(name, placeCode);
         return new ReportedAmount
         {

@@ -58,7 +58,7 @@ internal static class DraftPlan
             await db.Set<YearPlan>()
                 .AnyAsync(plan => plan.Year == request.Year && plan.State != PlanState.Dropped && plan.Division == db.Caller.DivisionCode, ct)
         )
-            return Refusal.OfField("plan-known", "year", $"{request.Year}年已经有计划，要重做的请先废止。");
+            return Refusal.OfField("plan-known", "year", $"{request.Year}年已经有计划，如需重新编制，请先废止。");
         var (keyUnits, listingsByFirm) = (await sources.ListKeyUnitIds(ct), await listings.ListCurrent(ct));
         var operatingByCounty = (await sources.AllEnterprises(ct))
             .Where(firm => firm.State == EnterpriseState.Operating)
@@ -158,7 +158,7 @@ internal sealed class ChangeLine(IDivisions divisions) : EntityAction<YearPlan, 
 {
     internal sealed record Request(
         long Version,
-        [FormField("区县", Hint = "名称如表中所写")] string County,
+        [FormField("区县", Hint = "名称须与表中一致")] string County,
         [FormField("一季度")] int First,
         [FormField("二季度")] int Second,
         [FormField("三季度")] int Third,
@@ -170,7 +170,7 @@ internal sealed class ChangeLine(IDivisions divisions) : EntityAction<YearPlan, 
         var code = divisions.CodeOf(request.County, work.Caller.Division);
         int[] quarters = [request.First, request.Second, request.Third, request.Fourth];
         if (entity.Lines.FirstOrDefault(line => line.Division == code || UserInput.NameKey(line.Name) == UserInput.NameKey(request.County)) is not { } line)
-            return Task.FromResult<Refusal?>(Refusal.OfField("plan-county", "county", "计划里没有这个区县，请核对名称。"));
+            return Task.FromResult<Refusal?>(Refusal.OfField("plan-county", "county", "计划中没有该区县，请核对名称。"));
         if (quarters.Any(count => count < 0) || quarters.Sum() > line.Enterprises * 4)
             return Task.FromResult<Refusal?>(Refusal.OfField("plan-count", "first", $"{line.Name}有{line.Enterprises}家在产企业，请核对数字。"));
         entity.Lines = [.. entity.Lines.Select(each => each == line ? line with { Quarters = quarters } : each)];
@@ -184,7 +184,7 @@ internal sealed class ReviseLine(ChangeLine change) : EntityAction<YearPlan, Rev
 {
     internal sealed record Request(
         long Version,
-        [FormField("区县", Hint = "名称如表中所写")] string County,
+        [FormField("区县", Hint = "名称须与表中一致")] string County,
         [FormField("一季度")] int First,
         [FormField("二季度")] int Second,
         [FormField("三季度")] int Third,

@@ -13,7 +13,7 @@ internal static class AddRecording
 
     internal sealed record Answer(string Id);
 
-    private static Refusal PartsMissing => Refusal.Of("recording-incomplete", "文件还没有传完。请再选一次这个文件，会接着上传。");
+    private static Refusal PartsMissing => Refusal.Of("recording-incomplete", "文件尚未传完。请重新选择该文件，系统将继续上传。");
 
     public static void Map(RouteGroupBuilder routes) => routes.MapPost("/", Handle).Requires(Permission.Inspect).WithSummary("给笔录添加音像记录");
 
@@ -72,7 +72,7 @@ internal static class AddRecording
     private static Outcome<RecordingForm> DetectForm(StoredFile file, MediaFacts facts) =>
         facts switch
         {
-            { Codec: null, Length: null } => Refusal.Of("recording-kind", "这不是录像、录音或照片。请选择执法记录仪或无人机导出的文件。"),
+            { Codec: null, Length: null } => Refusal.Of("recording-kind", "该文件不是录像、录音或照片。请选择执法记录仪或无人机导出的文件。"),
             { Length: null } => RecordingForm.Still,
             { Width: null } when file.Type != "video/mp2t" => RecordingForm.Sound,
             _ => RecordingForm.Film,

@@ -73,7 +73,7 @@ internal sealed record Coverage(int? Percent, IReadOnlyList<Mismatch> Mismatches
     private static IEnumerable<Mismatch> CheckFile(Inspection record, Recording file, RecordingRule rule)
     {
         if (file.StartedAt is not { } start)
-            yield return new(MismatchKind.NoStart, $"{file.Name} 没有记载开始时间，请补填。");
+            yield return new(MismatchKind.NoStart, $"{file.Name} 未记载开始时间，请补填。");
         else if (!OverlapsVisit(record, file))
             yield return new(MismatchKind.Outside, $"{file.Name} 摄于 {FormatTime(start)}，不在检查时间内；请核对文件和设备的时钟。");
         if (file is { NamedAt: { } timeInName, StartedAt: { } timeInFile } && !RecorderWords.IsSameMinute(timeInName, timeInFile))

@@ -44,10 +44,10 @@ internal static class DescribeRecording
             { StartedAt: { } start } when start > file.AddedAt.AddMilliseconds(-file.Milliseconds) || start.Year < 2002 => Refusal.OfField(
                 "recording-start",
                 "startedAt",
-                "开始时间不对：录制应当在上传之前结束。请核对后重填。"
+                "开始时间不正确：录制应当在上传之前结束。请核对后重填。"
             ),
             _ => null,
         };
 
-    private static Refusal RefuseKnownField(string field) => Refusal.OfField("recording-says", field, "这一项文件已有记载，不能改填。记载有误的，请另作说明。");
+    private static Refusal RefuseKnownField(string field) => Refusal.OfField("recording-says", field, "该项文件已有记载，不能改填。如记载有误，请另作说明。");
 }

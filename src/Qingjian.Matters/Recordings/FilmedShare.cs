@@ -49,7 +49,7 @@ internal static class FilmedShare
         return new(
             name,
             all == 0 ? null : Math.Round(100m * CountInState(FilmingState.Filmed) / all, 1, MidpointRounding.ToEven),
-            new("已封存笔录", all, "份", "检查在这段时间内开始、已经封存的现场检查笔录", BuildListPath(query, state: null)),
+            new("已封存笔录", all, "份", "检查在该时段内开始、已经封存的现场检查笔录", BuildListPath(query, state: null)),
             new(
                 "有记录仪录像",
                 CountInState(FilmingState.Filmed),

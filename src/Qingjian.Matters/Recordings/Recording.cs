@@ -28,7 +28,7 @@ internal enum RecordingSource
     Metadata,
 
     /// <summary>The recorder wrote its own clock where UTC belongs.</summary>
-    [Label("文件记载，按北京时间读")]
+    [Label("文件记载，按北京时间读取")]
     MetadataAsBeijing,
 
     [Label("文件名")]

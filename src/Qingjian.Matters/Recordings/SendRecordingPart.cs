@@ -12,7 +12,7 @@ internal static class SendRecordingPart
     /// <param name="Added">Whether the whole file is already attached to this record.</param>
     internal sealed record PartsHere(int PartSize, IReadOnlyList<int> Have, bool Added);
 
-    public static Refusal InvalidPartRefusal => Refusal.Of("recording-part", "分段上传的编号不对。请刷新页面，重新选择文件；单个文件最大 4 GB。");
+    public static Refusal InvalidPartRefusal => Refusal.Of("recording-part", "分段上传的编号不正确。请刷新页面，重新选择文件；单个文件最大 4 GB。");
 
     public static void Map(RouteGroupBuilder routes)
     {
@@ -56,7 +56,7 @@ internal static class SendRecordingPart
         var bytes = new byte[PartSize + 1];
         var read = await request.Body.ReadAtLeastAsync(bytes, bytes.Length, throwOnEndOfStream: false, ct);
         if (read is 0 or > PartSize)
-            return Refusal.Of("recording-part-size", "分段是空的，或者超过 4 MB。请刷新页面，重新选择文件。");
+            return Refusal.Of("recording-part-size", "分段为空，或超过 4 MB。请刷新页面，重新选择文件。");
         await parts.Put(upload, index, bytes.AsMemory(0, read), ct);
         return null;
     }

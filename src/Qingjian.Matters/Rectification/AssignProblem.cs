@@ -8,16 +8,16 @@ internal sealed class AssignProblem(IUnits units, IOfficers officers) : EntityAc
     internal sealed record Request(
         long Version,
         [FormField("整改期限", DaysAhead = 1825, Code = "problem-due")] DateOnly MendBy,
-        [FormField<Problem>(Optional = true, Hint = "不填的，每个问题各自写为：针对“（问题的内容）”的问题，按期完成整改，并提交整改前后的照片。")]
+        [FormField<Problem>(Optional = true, Hint = "不填时，各问题默认为：针对“（问题的内容）”的问题，按期完成整改，并提交整改前后的照片。")]
             string? Demand = null,
-        [FormField<Problem>(Optional = true, Hint = "不选的，交给有问题的企业；不是企业的，交给所在区县的分局")] string? Owner = null
+        [FormField<Problem>(Optional = true, Hint = "不选时，交给存在问题的企业；对象不是企业的，交给所在区县的分局")] string? Owner = null
     ) : IRequest;
 
     public override async Task<Refusal?> Execute(Problem entity, Request request, UnitOfWork work)
     {
         var owner = UserInput.Text(request.Owner) is { Length: > 0 } named ? named : await FindDefaultOwner(entity, work.Cancellation);
         if (owner is null)
-            return Refusal.OfField("problem-owner", "owner", "这个区县没有登记分局，请选择责任单位。");
+            return Refusal.OfField("problem-owner", "owner", "该区县未登记分局，请选择责任单位。");
         var book = await units.LoadBook(work.Cancellation);
         if (owner != entity.Target && book.CheckKnown("owner", owner, entity.Division, work) is { } unknown)
             return unknown;

@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Rectification;
 /// <summary>销号 by someone other than the person who rectified the problem. Some problems are chosen to be checked again.</summary>
 internal sealed class CloseProblem(ProblemLaw law) : EntityAction<Problem, CloseProblem.Request>
 {
-    internal sealed record Request(long Version, [FormField("验收意见", MaxLength = 1000, Hint = "怎样核实的：到现场、看照片、查台账")] string Opinion)
+    internal sealed record Request(long Version, [FormField("验收意见", MaxLength = 1000, Hint = "核实方式，如现场核实、查看照片、查阅台账")] string Opinion)
         : IRequest;
 
     private static readonly Rule<(Problem Problem, UnitOfWork Work)>[] Rules =

@@ -6,7 +6,7 @@ internal class AskDelay : EntityAction<Problem, AskDelay.Request>
     internal sealed record Request(
         long Version,
         [FormField("延期至", DaysAhead = 1825, Code = "problem-due")] DateOnly Until,
-        [FormField("延期的理由", MaxLength = 1000, Hint = "为什么不能按期完成，已经做了什么")] string Reason
+        [FormField("延期的理由", MaxLength = 1000, Hint = "无法按期完成的原因和已采取的措施")] string Reason
     ) : IRequest, IHasReason;
 
     public override Task<bool> IsOffered(Problem entity, UnitOfWork work) => Task.FromResult(entity.DelayUntil is null);
@@ -18,7 +18,7 @@ internal class AskDelay : EntityAction<Problem, AskDelay.Request>
 
     private static readonly Rule<(DateOnly? Now, DateOnly Until)>[] RequestRules =
     [
-        new("problem-due", "延期后的期限晚于现在的期限", "", it => it.Until <= it.Now ? $"请选择现在的期限（{PaperWords.Of(it.Now.Value)}）以后的日期。" : null)
+        new("problem-due", "延期后的期限应晚于当前期限", "", it => it.Until <= it.Now ? $"请选择当前期限（{PaperWords.Of(it.Now.Value)}）以后的日期。" : null)
         {
             Field = "until",
         },
@@ -51,7 +51,7 @@ internal abstract class DecideDelay<TRequest> : EntityAction<Problem, TRequest>
 
     private static readonly Rule<(Problem Problem, UnitOfWork Work)>[] Rules =
     [
-        new("problem-no-delay", "有等待审批的延期申请", "", it => it.Problem.DelayUntil is null, "这个问题没有等待审批的延期申请。"),
+        new("problem-no-delay", "有等待审批的延期申请", "", it => it.Problem.DelayUntil is null, "该问题没有等待审批的延期申请。"),
         new("problem-own", "不由申请延期的人审批", "", it =>
             it.Work.Caller.Is(it.Problem.DelayAskedBy) ? "申请延期的人不能自己审批，请由另一位负责人审批。" : null
         ),

@@ -47,15 +47,18 @@ internal sealed class ImportProblems(MattersDb db, ISources sources, IDivisions 
 
     public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
-            new(Matter, "什么地方存在什么问题。", Required: true, Example: "料场未封闭", Width: 50) { Also = ["存在问题", "问题描述", "问题内容", "具体问题"] },
-            new(Source, "谁发现的；不填为上级督察。", Choices: SourceNames, Width: 12) { Also = ["问题来源", "发现渠道"] },
+            new(Matter, "问题所在地点和具体情况。", Required: true, Example: "料场未封闭", Width: 50)
+            {
+                Also = ["存在问题", "问题描述", "问题内容", "具体问题"],
+            },
+            new(Source, "发现单位或人员；不填默认为上级督察。", Choices: SourceNames, Width: 12) { Also = ["问题来源", "发现渠道"] },
             new(Owners.EnterpriseTitle, "已登记的企业；不涉及企业的留空，填写对象和区县。", Width: 32) { Also = Owners.EnterpriseHeadings },
-            new(Target, "没有登记的单位、工地或者地点。", Width: 30) { Also = ["问题单位", "点位名称", "点位"] },
-            new(Division, "县（市、区）的名称或者6位代码。", Width: 14) { Also = ["所在区县", "县区", "行政区", "行政区域", "区划代码", "县（市、区）"] },
-            new(Place, "不填取企业地址。", Width: 30) { Also = ["详细地址", "地址", "位置"] },
-            new(Found, "不填为导入当天。", Example: "2026-03-01", Width: 12) { Also = ["检查日期", "检查时间", "日期"] },
-            new(Owner, "和整改期限一起填写的，导入后就在整改中；不填的之后交办。", Width: 24) { Also = ["整改单位", "牵头单位", "责任主体"] },
-            new(Demand, "怎样整改。", Width: 40) { Also = ["整改措施", "整改目标"] },
+            new(Target, "未登记的单位、工地或地点。", Width: 30) { Also = ["问题单位", "点位名称", "点位"] },
+            new(Division, "县（市、区）的名称或6位代码。", Width: 14) { Also = ["所在区县", "县区", "行政区", "行政区域", "区划代码", "县（市、区）"] },
+            new(Place, "不填时取企业地址。", Width: 30) { Also = ["详细地址", "地址", "位置"] },
+            new(Found, "不填默认为导入当天。", Example: "2026-03-01", Width: 12) { Also = ["检查日期", "检查时间", "日期"] },
+            new(Owner, "与整改期限同时填写时，导入后即为整改中；不填则另行交办。", Width: 24) { Also = ["整改单位", "牵头单位", "责任主体"] },
+            new(Demand, "整改要求。", Width: 40) { Also = ["整改措施", "整改目标"] },
             new(MendBy, "最后一天。", Example: "2026-06-30", Width: 12) { Also = ["整改时限", "完成时限", "完成期限", "整改完成时间"] },
         ]);
 
@@ -91,12 +94,12 @@ internal sealed class ImportProblems(MattersDb db, ISources sources, IDivisions 
             var refusals = rules.ListRefusals(entry with { Order = (owner, cells.Text(Demand), due) });
             cells.AddFault(refusals, Titles);
             if (owner is null != due is null)
-                cells.AddFault(owner is null ? Owner : MendBy, "责任单位和整改期限要一起填写。");
+                cells.AddFault(owner is null ? Owner : MendBy, "责任单位和整改期限须同时填写。");
             if (due < today && refusals.Count == 0)
-                cells.Note(MendBy, "期限已经过去，导入后会建议督办。");
+                cells.Note(MendBy, "期限已过，导入后会建议督办。");
             var unit = book.Find(owner, division);
             if (unit is not null && unit.Name != owner)
-                cells.Note(Owner, $"算在名录中的“{unit.Name}”名下。");
+                cells.Note(Owner, $"归入名录中的“{unit.Name}”名下。");
             var key = KeyOf(firm?.Name ?? cells.Text(Target), matter);
             // The same problem may be found again once it is closed, but not on the same day.
             if (storedByKey[key].FirstOrDefault(each => each.Open || (each.FoundOn == found && cells.Optional(Found) is not null)) is { } listed)
@@ -104,13 +107,13 @@ internal sealed class ImportProblems(MattersDb db, ISources sources, IDivisions 
             else if (matter.Length > 0 && !placeByKey.TryAdd(key, row.DescribePlace()))
                 cells.AddFault(Matter, $"已在清单上：{placeByKey[key]}。");
             else if (duplicateFinder.Note(row.DescribePlace(), new(firm?.Id, division, firm?.Name ?? cells.Text(Target), matter)) is { } similarProblem)
-                cells.Note(Matter, $"可能和{similarProblem}是同一个问题；确是重复的，请删去这一行。");
+                cells.Note(Matter, $"可能与{similarProblem}为同一问题；如确属重复，请删去该行。");
             cells.ReportFilled(Source, source.InChinese());
-            cells.ReportFilled(Found, found, "没有填写，取导入当天。");
+            cells.ReportFilled(Found, found, "未填写，取导入当天。");
             var place = cells.Optional(Place) ?? firm?.Address ?? divisions.NameOf(division);
-            cells.ReportFilled(Place, place, firm is null ? "没有填写，取区县。" : "没有填写，取企业地址。", byDefault: true);
+            cells.ReportFilled(Place, place, firm is null ? "未填写，取区县。" : "未填写，取企业地址。", byDefault: true);
             cells.ReportFilled(Source, source.InChinese());
-            cells.ReportFilled(Found, found, "没有填写，取今天。");
+            cells.ReportFilled(Found, found, "未填写，取今天。");
             if (firm is not null && cells.Optional(Division) is not null)
                 cells.ReportDivision(Division, divisions, division, "按企业档案。");
             return ValueTask.FromResult(cells.ToCheckedRow(new Dictionary<string, string>(), async () =>

@@ -6,7 +6,7 @@ internal sealed class ListProblem(MattersDb db, IOfficers officers)
     internal sealed record Request(
         [FormField<Problem>] ProblemSource Source,
         [FormField<Problem>] string Matter,
-        [FormField<Problem>(Optional = true, Hint = "不涉及企业的留空，填写下面三项")] string? EnterpriseId = null,
+        [FormField<Problem>(Optional = true, Hint = "不涉及企业的留空，填写以下三项")] string? EnterpriseId = null,
         [FormField<Problem>(Optional = true, Example = "例如：某施工工地")] string? Target = null,
         [FormField<Problem>(Optional = true)] string? Division = null,
         [FormField<Problem>(Optional = true)] string? Place = null,
@@ -65,7 +65,7 @@ internal sealed class ListProblem(MattersDb db, IOfficers officers)
     {
         var firm = string.IsNullOrEmpty(request.EnterpriseId) ? null : await sources.FindEnterprise(request.EnterpriseId, ct);
         if (!string.IsNullOrEmpty(request.EnterpriseId) && firm is null)
-            return Refusal.OfField("problem-firm", "enterpriseId", "没有找到这家企业，或不在您的管辖范围内。");
+            return Refusal.OfField("problem-firm", "enterpriseId", "未找到该企业，或不在您的管辖范围内。");
         var (division, target) = (firm?.Division ?? request.Division ?? "", firm is null ? UserInput.Text(request.Target) : null);
         if (rules.All.FindFirstRefusal(new(target, division, request.Matter, request.Place, request.FoundOn)) is { } refusal)
             return refusal;

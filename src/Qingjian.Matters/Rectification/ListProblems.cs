@@ -72,7 +72,7 @@ internal static class ListProblems
         ["mending"] = new("整改情况", 40),
         ["closedBy"] = new("验收人", 10),
         ["closedAt"] = new("销号时间"),
-        ["recurred"] = new("回头看", row => row.Recurred is { } again ? (again ? "反弹" : "没有反弹") : "", 10),
+        ["recurred"] = new("回头看", row => row.Recurred is { } again ? (again ? "反弹" : "未反弹") : "", 10),
         ["importedOn"] = new("历史导入"),
         ["foundOn"] = new("发现日期"),
         ["division"] = new("区划代码", 10) { Hidden = true },

@@ -19,7 +19,7 @@ internal sealed class ProblemRules(MattersDb db, IDivisions divisions)
 
     /// <summary>A county does not decide on what the city handed to it.</summary>
     public static readonly Rule<(Problem Problem, UnitOfWork Work)> ByAssigner = new("problem-above", "由交办的单位决定", "", it =>
-        it.Problem.AssignedIn?.StartsWith(it.Work.Caller.Division, StringComparison.Ordinal) == false ? "这个问题是上级交办的，由交办的单位决定。" : null
+        it.Problem.AssignedIn?.StartsWith(it.Work.Caller.Division, StringComparison.Ordinal) == false ? "该问题是上级交办的，由交办的单位决定。" : null
     )
     {
         OfCaller = true,
@@ -27,14 +27,14 @@ internal sealed class ProblemRules(MattersDb db, IDivisions divisions)
 
     public static readonly Rule<(Problem Problem, UnitOfWork Work)>[] EscalationRules =
     [
-        new("problem-not-late", "已经超过整改期限", "", it => !(it.Problem.MendBy < it.Work.Today), "还没有超过整改期限。"),
+        new("problem-not-late", "已经超过整改期限", "", it => !(it.Problem.MendBy < it.Work.Today), "尚未超过整改期限。"),
         ByAssigner,
     ];
 
     public Rule<Entry>[] All =>
         [
             new("field-unfit", "写明问题", "", it => it.Matter.Length == 0, "请填写问题。") { Field = "matter" },
-            new("problem-target", "有企业或者对象", "", it => it.Target is "", "请填写企业，或者写明对象。") { Field = "target" },
+            new("problem-target", "有企业或对象", "", it => it.Target is "", "请选择企业或填写对象。") { Field = "target" },
             new("problem-division", "所在区县在管辖范围内", "", it => it.Target is not null && !IsInCallerArea(it.Division), "请填写管辖范围内的县（市、区）。")
             {
                 Field = "division",

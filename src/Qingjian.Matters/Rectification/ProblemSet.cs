@@ -24,7 +24,7 @@ internal sealed class ProblemSet(MattersDb db, ICampaignNames campaigns) : IStor
         Measures =
         [
             Measure.Count<Row>("count", "问题数", "个", "列入问题清单的问题，撤销的不计", _ => true),
-            Measure.Rate<Row>("closed-rate", "整改销号率", "已验收销号的问题 ÷ 已销号或者整改期限已过的问题", row => row.State == ProblemState.Closed ? true
+            Measure.Rate<Row>("closed-rate", "整改销号率", "已验收销号的问题 ÷ 已销号或整改期限已过的问题", row => row.State == ProblemState.Closed ? true
                 : row.Due ? false
                 : null),
             Measure.Rate<Row>("recurred-rate", "回头看反弹率", "回头看发现反弹的问题 ÷ 已回头看的问题", row => row.Recurred),

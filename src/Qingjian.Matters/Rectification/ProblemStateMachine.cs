@@ -6,7 +6,7 @@ namespace Qingjian.Matters.Rectification;
 /// <summary>交办; then 督办, 约谈 and 移交, which are proposed when the problem is overdue and signed by a person; and 销号 by another person.</summary>
 internal static class ProblemStateMachine
 {
-    private const string OwnPhotos = "每个问题有自己的整改照片，请逐个提交。";
+    private const string OwnPhotos = "各问题的整改照片不同，请逐个提交。";
 
     /// <summary>States in which the problem still has to be rectified.</summary>
     public static readonly ProblemState[] Open = [Assigned, Urged, Summoned, HandedOver];

@@ -12,7 +12,7 @@ internal sealed class RecordTalk : EntityAction<Problem, RecordTalk.Request>
         [FormField("新的整改期限", Optional = true, DaysAhead = 1825, Code = "problem-due")] DateOnly? MendBy = null
     ) : IRequest;
 
-    private static readonly Rule<Problem>[] Rules = [new("act-not-allowed", "已经通知约谈", "", it => !IsSummoned(it), "还没有通知约谈，不能记录约谈。")];
+    private static readonly Rule<Problem>[] Rules = [new("act-not-allowed", "已经通知约谈", "", it => !IsSummoned(it), "尚未通知约谈，不能记录约谈。")];
 
     private static bool IsSummoned(Problem entity) => entity.State is ProblemState.Summoned or ProblemState.HandedOver;
 

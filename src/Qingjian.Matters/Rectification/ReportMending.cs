@@ -13,7 +13,7 @@ internal class ReportMending(FileStore files) : EntityAction<Problem, ReportMend
     {
         var photos = await files.Find([.. request.AfterIds], work.Cancellation);
         if (photos.Count < request.AfterIds.Distinct().Count() || photos.Any(file => file.Type.Split('/')[0] is not ("image" or "video")))
-            return Refusal.OfField("problem-photos", "afterIds", "整改后照片只能是照片或者录像，请重新选择。");
+            return Refusal.OfField("problem-photos", "afterIds", "整改后照片只能是照片或录像，请重新选择。");
         (entity.Mending, entity.AfterIds, entity.MendedBy, entity.MendedAt) = (request.Mending.Trim(), request.AfterIds, work.Caller.PersonId, work.Now);
         entity.DelayUntil = null;
         return null;

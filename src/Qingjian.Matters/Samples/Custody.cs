@@ -60,7 +60,7 @@ internal sealed record SampleFile(string Id, string Name, string Sha256)
     {
         var found = await files.Find([.. ids], ct);
         if (found.Count < ids.Distinct().Count())
-            return Refusal.OfField("file-unknown", "fileIds", "有附件没有找到，请重新上传。");
+            return Refusal.OfField("file-unknown", "fileIds", "部分附件未找到，请重新上传。");
         return found.Select(file => new SampleFile(file.Id, file.Name, file.Sha256)).ToArray();
     }
 }

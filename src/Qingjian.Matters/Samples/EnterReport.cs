@@ -63,7 +63,7 @@ internal sealed class EnterReport(MattersDb db, IMeasurements measurements, ISam
         // The values of an imported result belong to its import, so its report only adds the file and the laboratory's certificate.
         if (sample.InspectionId.Length == 0)
             return rows.Count > 0
-                ? Refusal.OfField("sample-imported", "rows", "导入的结果请重新导入更正，这里只补报告。")
+                ? Refusal.OfField("sample-imported", "rows", "导入的结果请重新导入更正，此处只补报告。")
                 : SampleReport.DescribeValues(await measurements.ListByIds([.. sample.Verdict?.MeasurementIds ?? []], work.Cancellation));
         if (rows.Count == 0 && request.Report.PaperId is null)
             return Refusal.OfField("required", "rows", "请至少填写一项监测结果。");

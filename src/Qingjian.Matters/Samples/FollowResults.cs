@@ -102,7 +102,7 @@ internal sealed class FollowResults(MattersDb db, EnterClue entry, ISources sour
         if (await LoadClues(results.Group, task: null, work.Cancellation) is not [{ CaseId: null } clue])
             return null;
         var isFound = results.GetFinding() == true;
-        var findings = new Findings(isFound ? results.DescribeFinding() : "监测结果已经更正或者撤回，不再认定超标。", []);
+        var findings = new Findings(isFound ? results.DescribeFinding() : "监测结果已经更正或撤回，不再认定超标。", []);
         if (isFound && clue.State == ClueState.Confirmed)
             (clue.Content, clue.Findings) = (findings.Text, findings.Text);
         if (isFound && clue.State == ClueState.Unfounded)

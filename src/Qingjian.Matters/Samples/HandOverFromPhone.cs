@@ -39,9 +39,9 @@ internal sealed class HandOverFromPhone : EntityAction<FieldSample, SampleHandov
                     ? Refusal.OfField(
                         "sample-time",
                         "at",
-                        $"这个瓶号的样品采于 {latest.TakenAt.FormatTime()}，交接时间不在采样和实验室接收之间。请核对瓶号和时间；是新采的样品，笔录封存后会再试。"
+                        $"该瓶号的样品采于 {latest.TakenAt.FormatTime()}，交接时间不在采样和实验室接收之间。请核对瓶号和时间；是新采的样品，笔录封存后将自动重试。"
                     )
-                    : Refusal.OfField("sample-unknown", "bottle", "管辖范围内还没有这个瓶号的样品。笔录封存后会再试；已经封存的，请核对瓶号。")
+                    : Refusal.OfField("sample-unknown", "bottle", "管辖范围内尚无该瓶号的样品。笔录封存后将自动重试；如已经封存，请核对瓶号。")
             );
         var handover = new SampleHandover(request.Key, UserInput.Line(request.To), request.At, UserInput.Text(request.Note), db.Caller.Name, db.Now);
         return await workflow.Run<HandOverFromPhone, SampleHandover>(matchingSample, handover, ct);

@@ -19,7 +19,7 @@ internal sealed class HandOverSample : EntityAction<FieldSample, HandOverSample.
     public static Refusal? AddHandover(FieldSample sample, SampleHandover handover, UnitOfWork work)
     {
         if (work.Now.Precedes(handover.At))
-            return Refusal.OfField("sample-time", "at", "交接时间不能晚于现在，请核对时间。");
+            return Refusal.OfField("sample-time", "at", "交接时间不能晚于当前时间，请核对时间。");
         if (handover.At.Precedes(sample.TakenAt))
             return Refusal.OfField("sample-time", "at", $"交接时间不能早于采样时间 {sample.TakenAt.FormatTime()}，请核对时间。");
         sample.Handovers = [.. sample.Handovers.Append(handover).OrderBy(each => each.At)];

@@ -9,7 +9,7 @@ internal sealed class JudgeSample(MattersDb db, FollowResults follow) : EntityAc
     {
         var previous = entity.Verdict;
         entity.Verdict = SampleVerdict.Summarise(request);
-        await (await SampleGroup.Load(db, entity, work.Cancellation)).CancelUnservedNotices(db, "监测结果或者限值已经改变", work.Cancellation);
+        await (await SampleGroup.Load(db, entity, work.Cancellation)).CancelUnservedNotices(db, "监测结果或限值已经改变", work.Cancellation);
         if (previous is not null)
             entity.State = entity is { Verdict: null, InspectionId: "" } ? FieldSampleState.Void : FieldSampleState.Reported;
         work.AddHistory($"{(previous is null ? "判定" : "重新判定")}：{entity.Verdict?.Outcome.InChinese() ?? "结果已撤回"}")

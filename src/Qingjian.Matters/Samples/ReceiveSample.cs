@@ -9,7 +9,7 @@ internal sealed class ReceiveSample : EntityAction<FieldSample, ReceiveSample.Re
         [FormField("收样人", Picker = Picker.Person, MaxLength = 30)] string By,
         [FormField("接收时间", From = ClockFact.Now)] DateTimeOffset At,
         [FormField("封条", Hint = "对照登记的封条号查看")] SealFound Seal,
-        [FormField("说明", Optional = true, Hint = "封条破损或不符的必须写明")] string? Note = null
+        [FormField("说明", Optional = true, Hint = "封条破损或不符的必须填写")] string? Note = null
     ) : IRequest;
 
     public override Task<Refusal?> Execute(FieldSample entity, Request request, UnitOfWork work)
@@ -31,11 +31,11 @@ internal sealed class ReceiveSample : EntityAction<FieldSample, ReceiveSample.Re
     public static Refusal? AddReceipt(FieldSample sample, LaboratoryReceipt receipt, string timeField, UnitOfWork work)
     {
         if (work.Now.Precedes(receipt.At))
-            return Refusal.OfField("sample-time", timeField, "接收时间不能晚于现在，请核对时间。");
+            return Refusal.OfField("sample-time", timeField, "接收时间不能晚于当前时间，请核对时间。");
         if (receipt.At.Precedes(sample.GetLastMovedAt()))
             return Refusal.OfField("sample-time", timeField, $"接收时间不能早于采样或上一次交接的时间 {sample.GetLastMovedAt().FormatTime()}，请核对时间。");
         if (receipt is { Seal: not SealFound.Whole, Note: "" })
-            return Refusal.OfField("sample-seal", "note", "封条不是完好的，请写明看到的情况。");
+            return Refusal.OfField("sample-seal", "note", "封条不完好，请填写具体情况。");
         (sample.Receipt, sample.Holder) = (receipt, receipt.Laboratory);
         return null;
     }

@@ -14,7 +14,7 @@ internal sealed class ReportSample(MattersDb db, FileStore files, EnterReport en
         [FormField("监测机构", MaxLength = 60, From = BottleFact.Laboratory)] string Laboratory,
         [FormField("资质认定证书（CMA）编号", MaxLength = 60, From = BottleFact.Certificate)] string Accreditation,
         [FormField("证书有效期至", From = BottleFact.Certificate)] DateOnly AccreditedUntil,
-        [FormField("实验室收样时间", Optional = true, Hint = "报告或者交接单上有的才填")] DateTimeOffset? ReceivedAt = null,
+        [FormField("实验室收样时间", Optional = true, Hint = "报告或交接单上有记载时填写")] DateTimeOffset? ReceivedAt = null,
         [FormField("收样时的封条", Optional = true)] SealFound? Seal = null,
         [FormField("封条的情况", Optional = true)] string? Note = null,
         [FormField("监测结果", Optional = true, From = BottleFact.LastReport)] IReadOnlyList<ResultRow>? Rows = null,
@@ -49,7 +49,7 @@ internal sealed class ReportSample(MattersDb db, FileStore files, EnterReport en
         foreach (var other in request.Others ?? [])
         {
             if (group.Samples.FirstOrDefault(each => each.Id == other.Id && each != entity && HasReport(each, earlierNumber)) is not { } sample)
-                return Refusal.Of("sample-other", "一并登记的样品另有报告，或不是本次检查所采，请刷新后再填。");
+                return Refusal.Of("sample-other", "一并登记的样品另有报告，或不是本次检查所采，请刷新后重新填写。");
             var entered = new EnterReport.Request(report with { Rows = other.Rows }, receipt, work.Caller.Name);
             if (await work.RunAction<FieldSample, EnterReport, EnterReport.Request>(sample, entered) is { } refusal)
                 return Refusal.Of(refusal.Code, $"样品 {sample.Bottle}：{string.Concat(refusal.Fields?.Values.SelectMany(each => each) ?? [refusal.Message])}");

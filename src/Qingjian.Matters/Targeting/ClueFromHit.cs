@@ -6,7 +6,7 @@ namespace Qingjian.Matters.Targeting;
 /// <summary>转为线索: a person judges one hit to be worth a visit, whatever the combined score says.</summary>
 internal static class ClueFromHit
 {
-    internal sealed record Request([FormField("理由", MaxLength = 1000, Hint = "看了什么，为什么值得到现场核查")] string Reason);
+    internal sealed record Request([FormField("理由", MaxLength = 1000, Hint = "研判情况和建议现场核查的理由")] string Reason);
 
     internal sealed record Answer(string Id, string Number);
 
@@ -69,10 +69,10 @@ internal static class ClueFromHit
 
     private static Refusal? Guard(HitDetails hit, List<ModelClue> existingClues) =>
         existingClues.Find(clue => clue.Verdict is ModelVerdict.Pending) is { } open
-            ? Refusal.Of("hit-in-clue", $"这项发现已在{open.Number}中，请在该线索中办理。")
+            ? Refusal.Of("hit-in-clue", $"该项发现已在{open.Number}中，请在该线索中办理。")
         // A second clue would count the same visit's find twice. A hit that has continued since then may become a clue again.
         : existingClues.Find(clue => clue.Found is not null && clue.RegisteredAt >= hit.Hit.To) is { } answeredClue
-            ? Refusal.Of("hit-answered", $"这项发现已在{answeredClue.Number}中到现场核查过。有新的情况，请另行登记线索。")
+            ? Refusal.Of("hit-answered", $"该项发现已在{answeredClue.Number}中到现场核查过。如有新情况，请另行登记线索。")
         : hit.Counts ? null
-        : Refusal.Of("hit-ended", "这项发现已经搁置或者不再成立。搁置的，请先恢复再转为线索。");
+        : Refusal.Of("hit-ended", "该项发现已经搁置或不再成立。如已搁置，请先恢复再转为线索。");
 }

@@ -71,7 +71,7 @@ internal sealed class Experience
             belief = belief.CombineWithHit(hitBelief, areaBelief.Mean);
             var basisText = countsByModel.TryGetValue(hit.Code, out var modelCounts)
                 ? $"参考了折合{modelCounts.Visits:0.#}次的核查结论"
-                : "还没有核查结论，按权重推算";
+                : "尚无核查结论，按权重推算";
             reasons.Add(
                 new(
                     $"命中“{hit.Name}”，估计查实率{hitBelief.Mean * 100:0}%（{basisText}）",
@@ -81,7 +81,7 @@ internal sealed class Experience
         }
         if (firmVisits.Count > 0)
             reasons.Add(new($"本企业检查过{firmVisits.Count}次，{firmVisits.Count(visit => visit.Found)}次发现问题", $"{visitsPath}enterprise:{firm}"));
-        var peers = otherVisits > 0 ? $"同行业其他企业日常检查{otherVisits}次，{othersFound}次发现问题" : "同行业其他企业还没有日常检查";
+        var peers = otherVisits > 0 ? $"同行业其他企业日常检查{otherVisits}次，{othersFound}次发现问题" : "同行业其他企业尚无日常检查";
         reasons.Add(new($"{peers}，估计发现率{industryBelief.Mean * 100:0}%", $"{visitsPath}industry:{industry}"));
         return (rule.WithInterval(belief.Mean, belief.Visits), reasons);
     }

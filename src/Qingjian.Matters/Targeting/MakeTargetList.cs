@@ -31,9 +31,9 @@ internal static class MakeTargetList
             return Refusal.Of("target-area", "请在页面上方选择本岗位管辖范围内的地区。");
         // Nobody may redraw until the result suits them: the previous list must first be voided, with a reason that stays on record.
         if (await db.Set<TargetList>().FirstOrDefaultAsync(each => each.Division == division && each.State == TargetListState.Made, ct) is { } pendingList)
-            return Refusal.Of("target-list-open", $"{pendingList.Number}还没有下达。请先下达或者作废，再生成下一份。");
+            return Refusal.Of("target-list-open", $"{pendingList.Number}尚未下达。请先下达或作废，再生成下一份。");
         if ((await rank.RankInArea(division, ct)).FindAll(target => target.Hold is null) is not { Count: > 0 } eligible)
-            return Refusal.Of("target-none", "现在没有可以列入名单的企业：都已有任务或者线索、近期已检查、免于现场检查，或者达到了频次上限。");
+            return Refusal.Of("target-none", "现在没有可列入名单的企业：各企业均已有任务或线索、近期已检查、免于现场检查，或达到了频次上限。");
 
         var (size, bureau) = (Math.Min(request.Size, eligible.Count), await officers.FindCovering(division, OrganisationKind.Bureau, ct));
         var series = bureau?.Division ?? division;

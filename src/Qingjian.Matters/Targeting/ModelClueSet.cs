@@ -23,10 +23,10 @@ internal sealed class ModelClueSet(IModelClues clues) : IDataset
         Measures =
         [
             Measure.Count<Row>("count", "模型线索", "条", "来源为预警模型的线索：综合得分提示的、由一项命中人工转来的和用电监控发现的", _ => true),
-            Measure.Count<Row>("pending", "待核查的模型线索", "条", "还没有结论的模型线索", row => row.Clue.Verdict == ModelVerdict.Pending),
-            Measure.Count<Row>("filed", "成案的模型线索", "条", "已立案或者已当场处罚的模型线索", row => row.Clue.Verdict == ModelVerdict.Filed),
-            Measure.Rate<Row>("precision", "模型线索查实率", "查实、立案或者处罚的线索 ÷ 这些线索加上查无的线索", row => row.Clue.Found),
-            Measure.Rate<Row>("yield", "模型线索产出率", "查实、立案或者处罚的线索 ÷ 这些线索加上查无的和未检查即排除的线索", row =>
+            Measure.Count<Row>("pending", "待核查的模型线索", "条", "尚无结论的模型线索", row => row.Clue.Verdict == ModelVerdict.Pending),
+            Measure.Count<Row>("filed", "成案的模型线索", "条", "已立案或已当场处罚的模型线索", row => row.Clue.Verdict == ModelVerdict.Filed),
+            Measure.Rate<Row>("precision", "模型线索查实率", "查实、立案或处罚的线索 ÷ 这些线索加上查无的线索", row => row.Clue.Found),
+            Measure.Rate<Row>("yield", "模型线索产出率", "查实、立案或处罚的线索 ÷ 这些线索加上查无的和未检查即排除的线索", row =>
                 row.Clue.Verdict == ModelVerdict.Dismissed ? false : row.Clue.Found
             ),
         ],

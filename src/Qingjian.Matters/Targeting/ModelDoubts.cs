@@ -14,7 +14,7 @@ internal sealed class ModelDoubts(MattersDb db, IModelHits hits, ModelClues mode
         var doubts = await clues
             .Where(clue => clue.State == ClueState.Registered || clue.State == ClueState.Verified || clue.State == ClueState.Inspecting)
             .OrderByDescending(clue => clue.RegisteredAt)
-            .Select(clue => new SourceDoubt("预警模型的线索还没有核查", clue.Content, "/clues/" + clue.Id))
+            .Select(clue => new SourceDoubt("预警模型的线索尚未核查", clue.Content, "/clues/" + clue.Id))
             .ToListAsync(ct);
         var since = db.Now.AddDays(-models.Rule.OpenHitDays);
         var lastVisitAt = await db.Tasks.Where(task => task.EnterpriseId == enterpriseId && task.InspectionId != null).MaxAsync(task => task.FeedbackAt, ct);

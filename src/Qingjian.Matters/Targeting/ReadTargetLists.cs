@@ -86,7 +86,7 @@ internal static class ReadTargetLists
             return Refusal.NotFound;
         var withheld = db.WithheldVisits().Select(visit => visit.ObjectId);
         if (IsWithheldAsPlan(list, db) || await QueryAllPicks(id, db).AnyAsync(pick => withheld.Contains(pick.TaskId!), ct))
-            return Refusal.Of("pool-withheld", "名单上的企业还没有查完。在此之前，抽取范围只对负责派发的人员和局领导开放。");
+            return Refusal.Of("pool-withheld", "名单上的企业尚未查完。在此之前，抽取范围只对负责派发的人员和局领导开放。");
         var lines = string.Concat(pool.Members.Select(firm => $"{list.Seed}:{firm}\n"));
         return TypedResults.File(Encoding.UTF8.GetBytes(lines), "text/plain", $"{list.Number}抽取范围.txt");
     }

@@ -15,7 +15,7 @@ internal sealed class StartTargetList(MattersDb db, ISources sources, TargetHold
         foreach (var pick in picks)
         {
             var firm = firms.GetValueOrDefault(pick.EnterpriseId);
-            pick.LeftFor = firm?.State == EnterpriseState.Operating ? holdOf(firm.Id)?.InChinese() : "已停产、关闭或者迁出";
+            pick.LeftFor = firm?.State == EnterpriseState.Operating ? holdOf(firm.Id)?.InChinese() : "已停产、关闭或迁出";
             if (pick.LeftFor is not null)
                 continue;
             // This text is copied into the inspection record, which the enterprise signs, so it must not reveal any suspicion.

@@ -24,7 +24,7 @@ internal static class TargetingModule
             .AddScoped<TargetHolds>()
             .AddScoped<RankTargets>()
             .AddWorkflow<MattersDb, TargetList>(StateMachine)
-            .Corrects<TargetList>(it => it.NotCorrected("名单按规则排出，没有人工填写的内容。请作废后重新生成。").WithdrawnBy("void"));
+            .Corrects<TargetList>(it => it.NotCorrected("名单按规则生成，没有人工填写的内容。请作废后重新生成。").WithdrawnBy("void"));
 
     public static void MapTargeting(this IEndpointRouteBuilder app)
     {

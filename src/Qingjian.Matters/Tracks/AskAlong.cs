@@ -24,7 +24,7 @@ internal static class AskAlong
             return Refusal.NotFound;
         var refusal = UndispatchedStates.Contains(other.State)
             ? await line.StoreMessage(task, request, CrewMessageKind.Along, $"申请顺路办理 {other.Number} {other.Target}", other.Id, ct)
-            : Refusal.Of("along-taken", $"{other.Number}现在是“{other.State.InChinese()}”，不用再申请。");
+            : Refusal.Of("along-taken", $"{other.Number}现在是“{other.State.InChinese()}”，无需再申请。");
         return refusal;
     }
 }

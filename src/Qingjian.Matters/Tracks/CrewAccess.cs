@@ -56,7 +56,7 @@ internal sealed class CrewAccess(MattersDb db, AuditTrail auditTrail, IShifts sh
     public static Refusal? ValidatePhoneId(string id) =>
         id.Length is >= 16 and <= 64 && id.All(sign => char.IsAsciiLetterOrDigit(sign) || sign == '-')
             ? null
-            : Refusal.OfField("field-unfit", "id", "编号应为16到64位字母、数字或者连字符。");
+            : Refusal.OfField("field-unfit", "id", "编号应为16到64位字母、数字或连字符。");
 
     /// <summary>The task, or the refusal to answer with. Whoever is refused is recorded in the audit log.</summary>
     /// <param name="id">Id of the task.</param>
@@ -70,10 +70,10 @@ internal sealed class CrewAccess(MattersDb db, AuditTrail auditTrail, IShifts sh
         var refusal = only switch
         {
             OutingSide.Crew => task.NotOfCrew(db.Caller),
-            OutingSide.Headquarters when !CanWatch(task, db.Caller) => Refusal.Of("not-of-outing", "这由任务所在地负责派发的人员或者局领导办理。"),
+            OutingSide.Headquarters when !CanWatch(task, db.Caller) => Refusal.Of("not-of-outing", "该事项由任务所在地负责派发的人员或局领导办理。"),
             null when await FindCallerSide(task, ct) is null => Refusal.Of(
                 "not-of-outing",
-                "现场动态只对这项任务的承办人、当地当班的值班人员、负责派发的人员和局领导开放。"
+                "现场动态只对该项任务的承办人、当地当班的值班人员、负责派发的人员和局领导开放。"
             ),
             _ => null,
         };

@@ -30,7 +30,7 @@ internal sealed class CrewLine(MattersDb db, Workflow<FieldTask> workflow, Track
         var at = written.WrittenAt is { } onPhone ? new PhoneClock(written.SentAt, now).ToServerTime(onPhone) ?? now : now;
         var time = await TaskTime.Load(db, task, law.Rules, ct);
         if (!time.Contains(at) && !time.Contains(now))
-            return Refusal.Of("outing-over", $"任务现在是“{task.State.InChinese()}”，执法人员不在外出期间，这条内容没有记入。有事请直接联系。");
+            return Refusal.Of("outing-over", $"任务现在是“{task.State.InChinese()}”，执法人员不在外出期间，该条内容未记入。请直接联系执法人员。");
         var side = task.NotOfCrew(db.Caller) is null ? OutingSide.Crew : OutingSide.Headquarters;
         db.Add(
             new CrewMessage

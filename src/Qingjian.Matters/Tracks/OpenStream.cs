@@ -17,7 +17,7 @@ internal static class OpenStream
             return problem;
         // Once the crew is back, the same recorder streams another task, so the address is no longer given out.
         if (!TaskTime.OutStates.Contains(task.State) || await db.Set<TaskStream>().FirstOrDefaultAsync(each => each.TaskId == id, ct) is not { } stream)
-            return Refusal.Of("stream-none", "这项任务现在没有现场视频：检查期间由负责派发的人员登记地址。");
+            return Refusal.Of("stream-none", "该项任务现在没有现场视频：检查期间由负责派发的人员登记地址。");
         await workflow.Commit(task, workflow.BeginChange(task, "open-stream", "打开现场视频", ct));
         return new Answer(stream.Address);
     }

@@ -29,11 +29,11 @@ internal static class RecordCall
             return problem;
         var member = task.Crew.Find(each => each.PersonId == request.PersonId);
         if (request.PersonId is not null && member is null)
-            return Refusal.OfField("call-stranger", "personId", "这里只能呼叫这项任务的承办人。");
+            return Refusal.OfField("call-stranger", "personId", "此处只能呼叫该项任务的承办人。");
         var office = member is null ? await FindOffice(task, officers, ct) : null;
         var (name, phone) = member is null ? (office?.ShortName ?? "单位", office?.Phone) : (member.Name, await officers.PhoneOf(member.PersonId, ct));
         if (string.IsNullOrEmpty(phone))
-            return Refusal.Of("call-no-phone", $"没有登记{name}的电话，请管理员在档案里补上。");
+            return Refusal.Of("call-no-phone", $"没有登记{name}的电话，请管理员在档案中补上。");
         return await line.StoreMessage(task, request, CrewMessageKind.Call, $"呼叫{name}", otherTaskId: null, ct) is { } why ? why : new Answer(phone);
     }
 }

@@ -52,7 +52,7 @@ internal static class SendStretch
         if (points.Count == 0)
             return BuildAnswer(0);
         if (await myStretches.Where(stretch => stretch.TaskId == id).SumAsync(stretch => stretch.Taken, ct) + points.Count > MaxOnTask)
-            return Refusal.Of("track-full", $"一项任务每人最多记录{MaxOnTask}个位置，已经记满，请关闭轨迹。");
+            return Refusal.Of("track-full", $"一项任务每人最多记录{MaxOnTask}个位置，已达上限，请关闭轨迹。");
         db.Add(
             new TrackStretch
             {
@@ -85,5 +85,5 @@ internal static class SendStretch
     private static Refusal? ValidatePoints(IReadOnlyList<TrackPoint> points) =>
         points.Count is 0 or > MaxPoints ? Refusal.OfField("track-size", "points", $"一段轨迹应有1到{MaxPoints}个点，请分段发送。")
         : points.All(point => point is { Longitude: >= -180 and <= 180, Latitude: >= -90 and <= 90, Accuracy: >= 0 and <= Coordinates.EarthRadius }) ? null
-        : Refusal.OfField("track-point", "points", "轨迹中有不可能的经纬度或者精度，请检查手机的定位。");
+        : Refusal.OfField("track-point", "points", "轨迹中有无效的经纬度或精度，请检查手机的定位。");
 }

@@ -9,7 +9,7 @@ internal static class SetStream
     /// <param name="Address">Empty takes the stream away.</param>
     internal sealed record Request(
         long Version,
-        [FormField("视频地址", Optional = true, MaxLength = 500, Hint = "本单位视频平台给出的rtsp、http或者https地址，不带账号和密码；留空即撤下")]
+        [FormField("视频地址", Optional = true, MaxLength = 500, Hint = "本单位视频平台给出的rtsp、http或https地址，不带账号和密码；留空即撤下")]
             string? Address = null
     );
 
@@ -39,14 +39,14 @@ internal static class SetStream
             return await CommitChange("撤下现场视频");
         }
         if (!TaskTime.OutStates.Contains(task.State))
-            return Refusal.Of("outing-over", $"任务现在是“{task.State.InChinese()}”，没有人在外检查，不能登记视频。");
+            return Refusal.Of("outing-over", $"任务现在是“{task.State.InChinese()}”，无人员外出检查，不能登记视频。");
         if (FormFields.Validate(request) is { } refusal)
             return refusal;
         if (
             !Uri.TryCreate(addressText, UriKind.Absolute, out var address)
             || address is not { Scheme: "rtsp" or "http" or "https", UserInfo: "", Host.Length: > 0 }
         )
-            return Refusal.OfField("stream-address", "address", "视频地址应以rtsp://、http://或者https://开头，不带账号和密码。");
+            return Refusal.OfField("stream-address", "address", "视频地址应以rtsp://、http://或https://开头，不带账号和密码。");
         stream ??= db.Add(new TaskStream { TaskId = id, Address = address.AbsoluteUri }).Entity;
         (stream.Address, stream.State, stream.Fault, stream.Since) = (address.AbsoluteUri, StreamState.Unprobed, "", db.Now);
         stream.ApplyProbe(await streams.CheckReachable(stream.Address, ct), db.Now);

@@ -44,7 +44,7 @@ public static class ChecksModule
             .AddScoped<DecideMorning>()
             .AddWorkflow<MonitoringDb, DataQuestion>(DataQuestionStateMachine.Table)
             .AddAttachments<MonitoringDb, DataQuestion>(nameof(DataQuestion.FileIds), Permission.ReadOrders);
-        services.Corrects<DataQuestion>(it => it.NotCorrected("企业已经读到问题；问错的撤回后重新问。").WithdrawnBy("withdraw"));
+        services.Corrects<DataQuestion>(it => it.NotCorrected("企业已收到问题；如有错误，请撤回后重新提问。").WithdrawnBy("withdraw"));
         return services.AddFeedback();
     }
 

@@ -6,7 +6,7 @@ internal static class DecideEach
     public const int MaxKeys = 200;
 
     /// <summary>For an entity that is gone, or that the caller may not see.</summary>
-    public static readonly Refusal Missing = Refusal.Of("not-found", "这一项已经不在列表中，请刷新后再看。");
+    public static readonly Refusal Missing = Refusal.Of("not-found", "该项已经不在列表中，请刷新后查看。");
 
     internal sealed record RefusedItem(string Key, string Why);
 
@@ -20,7 +20,7 @@ internal static class DecideEach
     public static async Task<Outcome<Answer>> DecideAll(IReadOnlyList<string>? keys, Func<string, Task<Refusal?>> decide)
     {
         if (keys is not { Count: > 0 and <= MaxKeys } || keys.Any(string.IsNullOrEmpty))
-            return Refusal.Of("too-many-things", $"请选择1至{MaxKeys}项；更多的请分几次办理。");
+            return Refusal.Of("too-many-things", $"请选择1至{MaxKeys}项；如有更多，请分批办理。");
         var (doneCount, refused) = (0, new List<(string Key, Refusal Why)>());
         foreach (var key in keys.Distinct())
             if (await decide(key) is { } why)

@@ -15,7 +15,7 @@ internal sealed class FittedSet(MonitoringDb db) : IDataset
     {
         OfEnterprises = true,
         Dimensions = [Dimension.MultiValued<Row>("kind", "设施", row => row.Kinds)],
-        Measures = [Measure.Count<Row>("count", "建设家数", "家", "登记了用电监控点或者水质自动采样器的企业，一家只算一次", _ => true)],
+        Measures = [Measure.Count<Row>("count", "建设家数", "家", "登记了用电监控点或水质自动采样器的企业，每家计一次", _ => true)],
     };
 
     public DatasetModel Model => FittedModel;

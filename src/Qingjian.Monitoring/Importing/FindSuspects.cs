@@ -25,7 +25,7 @@ internal sealed class FindSuspects(GatewayDb db, ISources sources, ISourceRules 
                     is [{ Length: > 0 } meant]
                 && meant != each.Column
             )
-            .Select(each => (Code: codes[each.Column], Why: $"曾把“{each.Heading}”一列读作{each.Column}的实测值，这些行里可能有这样存入的数值。"))
+            .Select(each => (Code: codes[each.Column], Why: $"曾将“{each.Heading}”一列读作{each.Column}的实测值，这些行中可能有按此方式存入的数值。"))
             .ToList();
         var suspects = new Dictionary<(string OutletId, string Why), (DateTimeOffset First, DateTimeOffset Last, int Rows)>();
         var notReimported = db
@@ -62,5 +62,5 @@ internal sealed class FindSuspects(GatewayDb db, ISources sources, ISourceRules 
         ];
     }
 
-    private const string OneFlagReason = "一个标记存给了同一时段的所有因子。原表每个因子各有标记的，别的因子的正常值会被当成无效，它们自己的标记则没有存入。";
+    private const string OneFlagReason = "同一标记被写入同一时段的所有因子。原表每个因子各有标记的，其他因子的正常值会被视为无效，其原有标记则未存入。";
 }

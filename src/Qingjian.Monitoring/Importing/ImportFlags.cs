@@ -48,7 +48,7 @@ internal static partial class ImportFlags
                 SeriesColumns.Flag,
                 string.Concat(typed.EnumerateRunes().Take(30)),
                 Names,
-                "不是认识的数据标记。正常和超测量上限的数据参与判定，其余不参与。"
+                "无法识别该数据标记。正常和超测量上限的数据参与判定，其余不参与。"
             ) is
             { } chosen
         )

@@ -87,7 +87,7 @@ internal sealed class ImportReadings(
             if (SeriesTimes.ReadPeriod(cells) is not var (time, kind) || outlet is null)
                 return cells.ToCheckedRow(Titles, NoAuditRecord);
             if (BeijingTime.InstantOf(time) >= db.Now)
-                cells.AddFault(At, "监测时间不能晚于现在。");
+                cells.AddFault(At, "监测时间不能晚于当前时间。");
             if (time.Year < 2000)
                 cells.AddFault(At, "监测时间早于2000年，请核对。");
             var factorCode = cells.Optional(Factor) is { } word ? ResolveFactor(cells, word, outlet) : "";
@@ -113,7 +113,7 @@ internal sealed class ImportReadings(
                 return cells.ToCheckedRow(Titles, NoAuditRecord);
             if (values.Count == 0)
             {
-                cells.Note(At, "这个时段没有数值，不写入。");
+                cells.Note(At, "该时段没有数值，不写入。");
                 return cells.ToCheckedRow(Titles, NoAuditRecord) with { Changes = [] };
             }
             if (
@@ -124,14 +124,14 @@ internal sealed class ImportReadings(
                 return cells.ToCheckedRow(Titles, NoAuditRecord) with { Faults = [], Take = NoAuditRecord, Changes = [] };
             var differences = ListChanges(before, values, columnIndexes);
             if (!changes && differences.Exists(change => change.From.Length > 0))
-                cells.AddFault(At, "这个时段已经导入过，数值不同；要按文件更改，请勾选“更改已登记的内容”。");
+                cells.AddFault(At, "该时段已经导入过，数值不同；如需按文件更改，请勾选“更改已登记的内容”。");
             // Within one batch no file counts as later than another, so conflicting values are a fault.
             foreach (var from in differences.Exists(change => change.From.Length > 0) ? values.Select(value => before!.Find(value.Code)?.From).Distinct() : [])
                 if (from is not null && from.FileId != File.Id && await keep.IsOwn(from.FileId, ct))
-                    cells.AddFault(At, $"本批的“{from.FileName}”也有这个时段，数值不同，已按它导入。这个文件才对的，请单独导入它。");
+                    cells.AddFault(At, $"本批的“{from.FileName}”也有该时段，数值不同，已按其导入。如应以本文件为准，请单独导入。");
             foreach (var value in values.Where(value => value.Value.Flag is null && value.OpenFlag is null))
                 if (before?.Find(value.Code) is { } earlier && value.Value.MergeOver(ImportedReadings.ToImportedValue(earlier)).Flag is { } keptFlag)
-                    cells.Note(value.Title, $"此前导入的“{ImportFlags.NameOf(keptFlag)}”标记保留；要改为正常，请在标记列写明。");
+                    cells.Note(value.Title, $"此前导入的“{ImportFlags.NameOf(keptFlag)}”标记保留；如需改为正常，请在标记列注明。");
             // Values imported by an earlier version have no file and cannot be judged, so they are imported again.
             var isNew = before is null || (differences.Count == 0 && values.Exists(value => before.Find(value.Code)?.From is null));
             var checkedRow = cells.ToCheckedRow(Titles, () => keep.Add(outlet, kind, time, sent.DescribePlace(), values, ct)) with
@@ -168,7 +168,7 @@ internal sealed class ImportReadings(
     private string ResolveFactor(Cells cells, string word, SourceOutlet outlet)
     {
         if (SeriesHeadings.ExtractFactorName(word) is not { } name)
-            cells.AddFault(Factor, $"“{word}”的括号里还有别的说明，看不出是不是排放口的浓度。是的请删去括号，不是的请删去这一行。");
+            cells.AddFault(Factor, $"“{word}”的括号中还有其他说明，无法判断是否为排放口的浓度。如为，请删除括号；否则请删除该行。");
         else if (words.Code(name, outlet.Medium).Try(out var code, out var why) || (code = SeriesHeadings.EverydayCode(name, outlet.Medium)) is not null)
             return code;
         else

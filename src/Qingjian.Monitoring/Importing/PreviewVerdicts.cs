@@ -60,11 +60,11 @@ internal sealed class PreviewVerdicts(
                     .File is
                 { } overlappingFile
             )
-                tally.Remark($"“{file}”与“{overlappingFile}”有同一个排放口的同一段时间，上面重复计数了。数值不同的行只收先导入的，另一个文件的会退回。");
+                tally.Remark($"“{file}”与“{overlappingFile}”有同一个排放口的同一段时间，上方计数有重复。数值不同的行以先导入的为准，另一个文件的会退回。");
             earlier.Add(fileCoverage);
         }
         if (rows.Exists(row => row.Kind == PeriodKind.Minute))
-            tally.Remark("分钟值只供查看，不判定；判定用小时值或者日值。");
+            tally.Remark("分钟值只供查看，不判定；判定用小时值或日值。");
         foreach (var day in rows.Where(row => row.Kind != PeriodKind.Minute).GroupBy(row => DateOnly.FromDateTime(row.Time)).OrderBy(day => day.Key))
         {
             var outlets = day.Select(row => row.Outlet.Id).Distinct().ToList();
@@ -74,7 +74,7 @@ internal sealed class PreviewVerdicts(
                     damaged.ReadOrNull(() => JudgeDay(law, decided(same.Key.Id), [.. same], tally));
                 else
                     tally.Remark(
-                        $"{DescribeOutlet(same.Key)}{(same.Key.Closed ? "已经停用" : "在这些日子没有适用的限值")}，不判定。请在企业档案里核对它的因子、排放标准或者许可限值，以及它们从哪天起执行；导入以后才补上的，小时值会补判。"
+                        $"{DescribeOutlet(same.Key)}{(same.Key.Closed ? "已经停用" : "在这些日子没有适用的限值")}，不判定。请在企业档案中核对其因子、排放标准或许可限值，以及执行起始日期；导入以后才补上的，小时值会补判。"
                     );
         }
         return tally.Result();
@@ -101,7 +101,7 @@ internal sealed class PreviewVerdicts(
                 {
                     if (value.OpenFlag is null && law.Rules.Limits.Limits.Any(limit => limit.Pollutant == value.Code && !limit.ManualOnly))
                         tally.Remark(
-                            $"{DescribeOutlet(outlet)}没有登记{law.NameOf(value.Code)}，这里看不到它的判定。请先在企业档案里登记这个因子；导入以后才登记的，会补判。"
+                            $"{DescribeOutlet(outlet)}未登记{law.NameOf(value.Code)}，此处无法显示其判定结果。请先在企业档案中登记该因子；导入以后才登记的，会补判。"
                         );
                 }
                 else if (hours.GetValueOrDefault((value.Code, row.Time, row.Kind == PeriodKind.Day)) is not { } hour || hour.File != ThisFile.FileId)

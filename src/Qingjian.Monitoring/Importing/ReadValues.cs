@@ -64,7 +64,7 @@ internal sealed class ReadValues
         {
             var (code, title) = (same.Key.Length > 0 ? same.Key : namedFactor, places[same.First()]!.Value.Title);
             if (code.Length == 0 && cells.Text(SeriesColumns.Factor).Length == 0 && same.Any(at => cells.Text(columns[at].Title).Length > 0))
-                cells.AddFault(SeriesColumns.Factor, "请填写这个数值是哪个因子的。");
+                cells.AddFault(SeriesColumns.Factor, "请填写该数值对应的因子。");
             if (code.Length == 0)
                 continue;
             var (value, flags, manual) = (new ImportedValue(), new List<string>(), rowFlags[0]);
@@ -98,7 +98,7 @@ internal sealed class ReadValues
             if (value is { Value: >= 1, Converted: 0 })
             {
                 value = value with { Converted = null };
-                cells.ReportStored(TitleOf(title, FactorPart.Converted), "没有折算值", "实测值不是0，折算值不可能是0。");
+                cells.ReportStored(TitleOf(title, FactorPart.Converted), "没有折算值", "实测值不为0时，折算值不能为0。");
             }
             var (flag, unknownFlag) = ResolveFlag(cells, manual, [.. flags, rowFlags[1], rowFlags[2]]);
             if (value == new ImportedValue() && flag is null && unknownFlag is null)
@@ -108,9 +108,9 @@ internal sealed class ReadValues
                 continue;
             }
             if (rules.FindFactor(code)?.Medium is { } medium && medium != duties.Outlet.Medium && duties.Factors.All(factor => factor.Code != code))
-                cells.AddFault(title, $"{rules.FindFactor(code)!.Name}不是这种排放口的因子，请核对排放口{duties.Outlet.Code}是否选对。");
+                cells.AddFault(title, $"{rules.FindFactor(code)!.Name}不是该排放口的因子，请核对排放口{duties.Outlet.Code}是否选对。");
             if (values.Exists(other => other.Code == code))
-                cells.AddFault(title, "这一行两次写了同一个因子。");
+                cells.AddFault(title, "该行的因子重复。");
             if (flag is not null && (inCells?.Keys.Intersect(same).Any() == true || (flags.Count > 0 && same.Key.Length > 0)))
                 cells.ReportStored(title, $"{value.Value}（{ImportFlags.NameOf(flag)}）", byDefault: true);
             values.Add(new(code, title, value with { Flag = flag }, unknownFlag));
@@ -120,7 +120,7 @@ internal sealed class ReadValues
 
     private static bool AreAllConverted(Cells cells) =>
         cells.Text(Basis) == SeriesFacts.TitleSaysConverted
-            ? cells.AskMeaning(Basis, SeriesFacts.TitleSaysConverted, ["实测值", "折算值"], "表头没有写各污染物的浓度是实测的还是折算的。") == "折算值"
+            ? cells.AskMeaning(Basis, SeriesFacts.TitleSaysConverted, ["实测值", "折算值"], "表头未注明各污染物的浓度是实测值还是折算值。") == "折算值"
             : cells.Choice(Basis, [("实测值", false), ("折算值", true)], false);
 
     // A unit stated for a whole row or sheet applies to its concentrations. The same heading may instead name the sender of the table.
@@ -144,7 +144,7 @@ internal sealed class ReadValues
             let flag = cells.Text(TitleOf(both[0], FactorPart.Flag))
             // While the flag is 正常, it does not matter which factors it applies to.
             where flag is not ("" or "N" or "正常")
-            where cells.AskMeaning(FlagScope, scopeText, [$"只管{both[0]}", $"也管{both[1]}"], "看不出这一列标记管几个因子。")?.StartsWith('也') == true
+            where cells.AskMeaning(FlagScope, scopeText, [$"只管{both[0]}", $"也管{both[1]}"], "无法判断该列标记对应哪些因子。")?.StartsWith('也') == true
             from other in both[1].Split('、')
             select (other, flag)
         ).ToLookup(each => each.other, each => each.flag);
@@ -175,7 +175,7 @@ internal sealed class ReadValues
         if (!(value < 0) || !unit.Contains('/', StringComparison.Ordinal))
             return LimitDecimals(value);
         // Systems write -99, -200 or -9999 where an instrument gave nothing.
-        cells.ReportStored(title, "缺测", "负数不是浓度。");
+        cells.ReportStored(title, "缺测", "浓度不能为负数。");
         return null;
     }
 

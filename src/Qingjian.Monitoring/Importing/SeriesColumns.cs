@@ -57,11 +57,11 @@ internal static class SeriesColumns
         var factors = names.SelectMany(same => same.Select(code => (Code: code, Title: same.Count() > 1 ? $"{same.Key} {code}" : same.Key))).ToDictionary();
         return
         [
-            new(Owners.EnterpriseTitle, "已登记企业的统一社会信用代码或者全称。", Required: true, Width: 32)
+            new(Owners.EnterpriseTitle, "已登记企业的统一社会信用代码或全称。", Required: true, Width: 32)
             {
                 Also = [.. Owners.EnterpriseHeadings, "企业", "排放源名称", "排污单位", "排污单位名称", "固定污染源名称"],
             },
-            new(Owners.OutletTitle, "已登记的排放口，编号或者名称。", Required: true, Example: "DA001", Width: 16)
+            new(Owners.OutletTitle, "已登记的排放口，编号或名称。", Required: true, Example: "DA001", Width: 16)
             {
                 Also =
                 [
@@ -79,28 +79,28 @@ internal static class SeriesColumns
                 Asked = true,
             },
             new(At, "时段开始的时刻；日值只写日期。", Required: true, Example: "2025-03-01 13:00", Width: 18),
-            new(TimeOfDay, "日期和时刻分成两列的表才用，如0、13:00。", Width: 10),
+            new(TimeOfDay, "日期和时刻分成两列的表使用，如0、13:00。", Width: 10),
             new(Kind, "不填时，有整点时刻的是小时值，只有日期的是日值。", Choices: ["小时值", "日值", Minutes], Width: 10) { Also = ["类型", "均值类型"] },
-            new(Flag, "这一行各数值的标记；不填为正常。", Choices: [.. ImportFlags.Names], Width: 10),
-            new(Factor, "每个因子一行的表才填，名称或者HJ 212编码；每个因子一列的不填。", Width: 12)
+            new(Flag, "该行各数值的标记；不填默认为正常。", Choices: [.. ImportFlags.Names], Width: 10),
+            new(Factor, "每个因子一行的表填写，名称或HJ 212编码；每个因子一列的无需填写。", Width: 12)
             {
                 Also = ["因子", "污染物", "监测项目", "项目", "因子名称", "污染物名称", "因子编码"],
             },
             new(Value, "监测因子一列所写因子的数值。", Width: 10) { Measured = true },
-            new(Unit, "监测值的单位；不填按该排放口因子的单位。", Width: 10) { Also = ["计量单位", "浓度单位"] },
+            new(Unit, "监测值的单位；不填时按该排放口因子的单位。", Width: 10) { Also = ["计量单位", "浓度单位"] },
             .. codes.Select(code => new TemplateColumn(factors[code], "实测值；不带单位时按该排放口因子的单位；缺测留空。", Width: 14)
             {
                 Also = [code, .. rules.ListOtherNames(code)],
                 Measured = true,
                 Rare = !registered.Contains(code),
             }),
-            new(Day, "各行只写了几点的表才用，如2025-03-01。") { Also = ["日期", "监测日期", "数据日期", "监测时间", "时间", "监测月份"], Rare = true },
-            new(TimeMeaning, "1点到24点的表写的是时段结束；不填按时段开始。", Choices: [Start, End]) { Rare = true },
-            new(State, "生产设施的工况，如停运；对这一行各数值都有效。") { Rare = true },
-            new(Until, "时段结束的时刻；有这一列时按它核对时段的长短。") { Rare = true },
-            new(Basis, "表头没有写明的浓度是实测值还是折算值；不填为实测值。", Choices: ["实测值", "折算值"]) { Rare = true },
-            new(MidnightCrossing, "只写钟点、又跨过0点的表才用，由程序填写。") { Rare = true },
-            new(FlagScope, "几个因子后面只有一列标记的表才用，由程序填写。") { Rare = true },
+            new(Day, "各行仅有时刻的表使用，如2025-03-01。") { Also = ["日期", "监测日期", "数据日期", "监测时间", "时间", "监测月份"], Rare = true },
+            new(TimeMeaning, "1点到24点的表写的是时段结束；不填时按时段开始。", Choices: [Start, End]) { Rare = true },
+            new(State, "生产设施的工况，如停运；对该行各数值都有效。") { Rare = true },
+            new(Until, "时段结束的时刻；有该列时据此核对时段的长短。") { Rare = true },
+            new(Basis, "表头未注明的浓度是实测值还是折算值；不填默认为实测值。", Choices: ["实测值", "折算值"]) { Rare = true },
+            new(MidnightCrossing, "仅有时刻且跨过0点的表使用，由程序填写。") { Rare = true },
+            new(FlagScope, "多个因子共用一列标记的表使用，由程序填写。") { Rare = true },
             .. new[] { FactorPart.Converted, FactorPart.Total, FactorPart.Hours, FactorPart.ManualFlag }.Select(part => BuildColumn(Value, part)),
             .. from code in codes from part in PartsOf(code) select BuildColumn(factors[code], part),
         ];
@@ -151,10 +151,10 @@ internal static class SeriesColumns
     private static readonly string[] Hints =
     [
         "",
-        "按基准氧含量折算后的浓度；限值要求折算的，按它判定。",
-        "这个时段的排放量；不带单位时污染物按kg，流量按m³。",
-        "日均值由几个有效小时算出。",
-        "只管这个因子的标记。",
+        "按基准氧含量折算后的浓度；限值要求折算的，据此判定。",
+        "该时段的排放量；不带单位时污染物按kg，流量按m³。",
+        "计算日均值所用的有效小时数。",
+        "仅适用于该因子的标记。",
         "人工标记，优先于自动标记。",
     ];
 

@@ -103,7 +103,7 @@ internal static partial class SeriesTimes
             case >= 1439 and <= 1440 when start == start.Date:
                 return (start, PeriodKind.Day);
             default:
-                cells.AddFault(Until, "从开始到结束不是几分钟、一个整点小时或者一个自然日，这样的均值不能导入。");
+                cells.AddFault(Until, "起止时间不是分钟时段、整点小时或自然日，此类均值不能导入。");
                 return null;
         }
     }
@@ -141,8 +141,8 @@ internal static partial class SeriesTimes
             return cells.Choice(Kind, Kinds, default);
         var chosen =
             typed == OnlyMidnights
-                ? cells.AskMeaning(Kind, typed, ["日值", "小时值"], "各行都是0点，看不出是日均值还是0点的小时值。")
-                : cells.AskMeaning(Kind, typed, ["日值", "小时值", Minutes, "都不是"], "各行的时间看起来却不是。");
+                ? cells.AskMeaning(Kind, typed, ["日值", "小时值"], "各行均为0点，无法判断是日均值还是0点的小时值。")
+                : cells.AskMeaning(Kind, typed, ["日值", "小时值", Minutes, "都不是"], "但各行的时间与此不符。");
         if (chosen == "都不是")
             cells.AddFault(Kind, "只能导入分钟值、小时值和日值，请从平台另行导出。");
         return Kinds.FirstOrDefault(each => each.Item1 == chosen).Item2;
@@ -154,7 +154,7 @@ internal static partial class SeriesTimes
         var typed = cells.Text(MidnightCrossing);
         if (typed.Length < 6 || ClockRegex().Match(typed[1..6]) is not { Success: true } first)
             return 0;
-        var stated = cells.AskMeaning(MidnightCrossing, typed, ["日期是开头那一天", "日期是结尾那一天"], "各行跨过了0点，表上只有一个日期。");
+        var stated = cells.AskMeaning(MidnightCrossing, typed, ["日期是开头那一天", "日期是结尾那一天"], "各行时间跨过0点，但表中只有一个日期。");
         return (MinuteOf(clock) < MinuteOf(first) ? 1 : 0) - (stated == "日期是结尾那一天" ? 1 : 0);
     }
 
@@ -165,7 +165,7 @@ internal static partial class SeriesTimes
         var length = ((((GroupNumber(clock, "last") - hour) * 60) + GroupNumber(clock, "lastMinute") - minute) + 1440) % 1440;
         if (at > midnight.AddDays(1) || minute > 59 || second > 59 || (span && length is not ((>= 1 and <= 30) or 59 or 60)))
         {
-            cells.AddFault(At, $"“{clock.Value}”不是一个小时或者几分钟的时段，请写成2026-01-31 13:00。");
+            cells.AddFault(At, $"“{clock.Value}”不是一个小时或几分钟的时段，请填写为2026-01-31 13:00。");
             return null;
         }
         var kind =
@@ -181,7 +181,7 @@ internal static partial class SeriesTimes
     {
         if (UserInput.ReadDay(day).Try(out var date, out var why) && date.Year < 9999)
             return date.ToDateTime(TimeOnly.MinValue);
-        cells.AddFault(At, day.Length == 0 || why is null ? $"这一行没有写是哪一天，请在原表上方填写“{Day}”。" : why.Message);
+        cells.AddFault(At, day.Length == 0 || why is null ? $"该行未填写日期，请在原表上方填写“{Day}”。" : why.Message);
         return null;
     }
 

@@ -90,12 +90,12 @@ public static class JudgingModule
                 it.RequiresAny(Permission.ManageMonitors, Permission.ReviewData)
                     .Field(x => x.Worker)
                     .Field(x => x.Note)
-                    .NotCorrected("时间和漂移决定了哪些数据有效。填错的请不予采纳，重新登记。")
+                    .NotCorrected("时间和漂移决定了哪些数据有效。如填写有误，请不予采纳，重新登记。")
                     .WithdrawnBy("refuse")
             )
             .AddAttachments<MonitoringDb, QualityCheck>(nameof(QualityCheck.FileIds), Permission.ReadReadings)
             .AddWorkflow<MonitoringDb, RuleDraft>(DraftStateMachine.Table)
-            .Corrects<RuleDraft>(it => it.NotCorrected("试算和施行认的是草案的全文。写错的请撤回后重新起草。").WithdrawnBy("withdraw"));
+            .Corrects<RuleDraft>(it => it.NotCorrected("试算和施行以草案全文为准。如有错误，请撤回后重新起草。").WithdrawnBy("withdraw"));
         services.AddScoped<ExceedanceDays>().AddScoped<IPrintedVerdicts, PrintedVerdicts>();
         services.AddRecurring<CheckMarks>(TimeSpan.FromMinutes(10));
         services.AddRecurring<CloseMarking>(TimeSpan.FromMinutes(5));

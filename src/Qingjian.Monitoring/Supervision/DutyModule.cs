@@ -17,7 +17,7 @@ public static class DutyModule
             .AddHandler<SupervisionEvent, RaiseAlarm>()
             .AddHandler<OrderUnanswered, RaiseAlarm>();
         services.AddHandler<OrderDecided, EndAlarms>();
-        services.AddMessageKind("duty.unattended", "警情无人处置");
+        services.AddMessageKind("duty.unattended", "报警无人处置");
         services.AddScoped<DemoRoster>().AddScoped<IOpenAlarms, OpenAlarms>().AddScoped<IShifts, Shifts>();
         return services.AddRecurring<TellUnattended>(TimeSpan.FromMinutes(1)).AddRecurring<ClipEvents>(TimeSpan.FromMinutes(1));
     }

@@ -26,10 +26,10 @@ public static class SupervisionModule
         services
             .AddWorkflow<MonitoringDb, SupervisionOrder>(OrderStateMachine.Table)
             .Corrects<SupervisionOrder>(it =>
-                it.CorrectedBy("send-back").NotCorrected("督办单由监测数据判出，企业的反馈由企业重新提交。").WithdrawnBy("withdraw")
+                it.CorrectedBy("send-back").NotCorrected("督办单由监测数据判定生成，企业的反馈由企业重新提交。").WithdrawnBy("withdraw")
             )
             .AddWorkflow<MonitoringDb, Card>(CardStateMachine.Table)
-            .Corrects<Card>(it => it.NotCorrected("黄红牌由监测数据算出。数据有误的请先作标记，再重新测算。").WithdrawnBy("drop", "verify"))
+            .Corrects<Card>(it => it.NotCorrected("黄红牌根据监测数据计算。如数据有误，请先作标记，再重新测算。").WithdrawnBy("drop", "verify"))
             .AddSingleton(WithTheSource.Tables)
             .AddAttachments<MonitoringDb, OrderAnswer>(nameof(OrderAnswer.FileIds), Permission.ReadOrders);
         services.AddSingleton<ListeningSince>();
@@ -83,7 +83,7 @@ public static class SupervisionModule
             services.AddHostedService(all => all.GetRequiredService<ListeningSince>());
         services
             .AddWorkflow<MonitoringDb, VerdictChange>(VerdictChangeStateMachine.Table)
-            .Corrects<VerdictChange>(it => it.CorrectedBy("reopen").NotWithdrawn("变更由监测数据判出；不认可新判定的，请对数据作人工审核。"))
+            .Corrects<VerdictChange>(it => it.CorrectedBy("reopen").NotWithdrawn("变更由监测数据判定生成；如不认可新判定，请对数据作人工审核。"))
             .AddScoped<CompareVerdicts>()
             .AddScoped<RejudgeByLimits>()
             .AddScoped<FlaggedValues>()

@@ -15,7 +15,10 @@ internal static class Examination
             var facts = type switch
             {
                 _ when content.Length == 0 => throw new UnopenableException("file-empty", "文件是空的，请重新选择。"),
-                FileKinds.Unknown => throw new UnopenableException("file-kind", "系统不认识这种文件，打不开。请用原来的程序导出为常见格式，连同原件一起上传。"),
+                FileKinds.Unknown => throw new UnopenableException(
+                    "file-kind",
+                    "系统无法识别该文件，无法打开。请用原来的程序导出为常见格式，连同原件一起上传。"
+                ),
                 _ when FileKinds.IsInlineImage(type) => Photo.Examine(content, type),
                 "video/mp4" or "video/quicktime" or "audio/mp4" => IsoMedia.Walk(reader),
                 "video/webm" or "video/x-matroska" or "audio/webm" => Matroska.Walk(reader),

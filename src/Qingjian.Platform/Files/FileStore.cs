@@ -111,7 +111,7 @@ public sealed class FileStore
             file =>
                 sha256 is null || file.Sha256.Equals(sha256, StringComparison.OrdinalIgnoreCase)
                     ? null
-                    : Refusal.Of("file-digest", "收到的文件与发出时的摘要不一致，没有保存。请重新上传。"),
+                    : Refusal.Of("file-digest", "收到的文件与发出时的校验值不一致，未保存。请重新上传。"),
             ct
         );
 
@@ -142,7 +142,7 @@ public sealed class FileStore
 
     /// <summary>Refuses the field <c>fileIds</c> unless the caller may see every file that it names.</summary>
     public async Task<Refusal?> CheckFileIds(IReadOnlyList<string>? ids, CancellationToken ct) =>
-        ids is null || (await Find(ids, ct)).Count == ids.Distinct().Count() ? null : Refusal.OfField("no-file", "fileIds", "没有找到上传的文件，请重新上传。");
+        ids is null || (await Find(ids, ct)).Count == ids.Distinct().Count() ? null : Refusal.OfField("no-file", "fileIds", "未找到上传的文件，请重新上传。");
 
     /// <summary>Files that the caller may see through an entity that refers to them, wherever they were uploaded; oldest first.</summary>
     public async Task<IReadOnlyList<StoredFile>> FindNamed(IReadOnlyCollection<string> ids, CancellationToken ct) =>
@@ -299,7 +299,7 @@ public sealed class FileStore
 
     private static string DescribeUnknownKind(string name) =>
         Path.GetExtension(name).ToLowerInvariant() is var ending && FileKinds.Endings.Contains(ending)
-            ? $"文件的内容不是 {ending[1..]} 格式，可能只改过名字。请用原来的程序打开后另存，再上传。"
+            ? $"文件的内容不是 {ending[1..]} 格式，可能仅修改了扩展名。请用原来的程序打开后另存，再上传。"
             : $"不支持的文件类型。可上传：{string.Join("、", FileKinds.Endings.Select(each => each[1..]))}。";
 
     private SharedContents? SharedStore => database.Shared ? scope.GetRequiredService<SharedContents>() : null;

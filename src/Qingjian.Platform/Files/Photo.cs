@@ -64,7 +64,7 @@ internal static class Photo
     {
         var (format, codec) = FormatOf(type);
         if (!CanDecode(type))
-            throw new UnopenableException("picture-no-decoder", $"这台服务器不能解码 {codec} 照片。请换一种格式上传，或者请系统管理员重新安装清鉴。");
+            throw new UnopenableException("picture-no-decoder", $"该服务器不能解码 {codec} 照片。请换一种格式上传，或请系统管理员重新安装清鉴。");
         if (content.Length > FileKinds.MaxBytes)
             throw TooLarge();
         DecodeSlots.Wait();
@@ -132,8 +132,8 @@ internal static class Photo
             "image/webp" => (MagickFormat.WebP, "WebP"),
             "image/heic" => (MagickFormat.Heic, "HEIC"),
             "image/tiff" => (MagickFormat.Tiff, "TIFF"),
-            _ => throw new UnopenableException("file-no-picture", "这个文件不是照片。请选择 JPG、PNG、WebP 或 HEIC 照片。"),
+            _ => throw new UnopenableException("file-no-picture", "该文件不是照片。请选择 JPG、PNG、WebP 或 HEIC 照片。"),
         };
 
-    private static UnopenableException TooLarge() => new("picture-too-large", "照片太大，打不开（上限 2.1 亿像素、100 MB）。请用较低的分辨率拍摄。");
+    private static UnopenableException TooLarge() => new("picture-too-large", "照片过大，无法打开（上限 2.1 亿像素、100 MB）。请用较低的分辨率拍摄。");
 }

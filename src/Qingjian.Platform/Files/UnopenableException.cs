@@ -5,12 +5,12 @@ internal sealed class UnopenableException(string code, string sentence) : Except
 {
     public Refusal Refusal => Refusal.Of(code, Message);
 
-    public static UnopenableException Truncated() => new("file-cut", "文件不完整：后面缺了一段，多半是没有复制完，或者录制时断了电。请从设备上重新导出。");
+    public static UnopenableException Truncated() => new("file-cut", "文件不完整：末尾缺失，可能是复制未完成或录制时断电。请从设备上重新导出。");
 
     public static UnopenableException NoIndex() =>
-        new("file-no-index", "文件没有索引，无法播放：多半是录制没有正常结束，或者没有复制完。请从设备上重新导出，或者用设备厂家的工具修复。");
+        new("file-no-index", "文件没有索引，无法播放：可能是录制未正常结束或复制未完成。请从设备上重新导出，或用设备厂家的工具修复。");
 
-    public static UnopenableException NoTracks() => new("file-hollow", "文件里没有画面，也没有声音。请从设备上重新导出。");
+    public static UnopenableException NoTracks() => new("file-hollow", "文件中没有画面，也没有声音。请从设备上重新导出。");
 
-    public static UnopenableException Damaged() => new("file-damaged", "文件打不开，内容已损坏。请重新拍摄，或者从设备上重新导出。");
+    public static UnopenableException Damaged() => new("file-damaged", "文件无法打开，内容已损坏。请重新拍摄，或从设备上重新导出。");
 }

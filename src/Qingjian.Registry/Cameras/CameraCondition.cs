@@ -35,19 +35,15 @@ internal static class CameraConditions
     )
     {
         if ((camera.Address ?? camera.Snapshot) is not { } address)
-            return (CameraCondition.Unconnected, "档案中没有填写播放地址或者截图地址", null);
+            return (CameraCondition.Unconnected, "档案中未填写播放地址或截图地址", null);
         if (state is null)
             return IPAddress.TryParse(new Uri(address).IdnHost, out var host) && options.Allows(host)
                 ? (CameraCondition.Unchecked, "5 分钟内自动检查", null)
-                : (
-                    CameraCondition.Unconnected,
-                    CameraLine.ForeignAddressMessage + (host is null && options.Networks.Length > 0 ? "，或者还没有检查" : ""),
-                    null
-                );
+                : (CameraCondition.Unconnected, CameraLine.ForeignAddressMessage + (host is null && options.Networks.Length > 0 ? "，或尚未检查" : ""), null);
         if (health is not null && health.Stamp != camera.Stamp)
-            return (CameraCondition.Unchecked, "地址、账号或者证书改过，5 分钟内自动检查", null);
+            return (CameraCondition.Unchecked, "地址、账号或证书已修改，5 分钟内自动检查", null);
         if (CameraLine.WantsAccount(state.Fault))
-            return (CameraCondition.NeedsAccount, camera.LoginOutdated ? "地址改过，原来的密码不会发往新地址，请重新设置账号" : state.Fault, state.Since);
+            return (CameraCondition.NeedsAccount, camera.LoginOutdated ? "地址已修改，原来的密码不会发往新地址，请重新设置账号" : state.Fault, state.Since);
         if (state.Fault.Length > 0)
             return (CameraCondition.Silent, state.Fault, state.Since);
         if (health is { Confirmed: true })
@@ -60,15 +56,15 @@ internal static class CameraConditions
     /// <param name="offer">The SDP offer of one browser; null to judge for browsers in general.</param>
     public static string? DescribeUnplayable(string? codec, bool reordered, string? offer)
     {
-        const string changeAdvice = "请在摄像机或者视频平台上改为 H.264，或者改填 H.264 子码流的地址";
+        const string changeAdvice = "请在摄像机或视频平台上改为 H.264，或改填 H.264 子码流的地址";
         var offered = offer?.Contains($" {codec}/90000", StringComparison.OrdinalIgnoreCase);
         return codec switch
         {
             null => null,
-            "H265" when offered != true => $"视频编码是 H.265，{(offer is null ? "多数" : "这个")}浏览器不能播放。{changeAdvice}；截图和录像不受影响",
+            "H265" when offered != true => $"视频编码是 H.265，{(offer is null ? "多数" : "该")}浏览器不能播放。{changeAdvice}；截图和录像不受影响",
             not ("H264" or "H265" or "VP8" or "VP9" or "AV1") => $"视频编码是 {codec}，浏览器不能播放。{changeAdvice}",
-            _ when offered == false => $"这个浏览器不能播放 {codec} 视频，请换用较新的浏览器",
-            _ when reordered => "视频流含有 B 帧，浏览器不能实时播放。请在摄像机上关闭 B 帧（编码复杂度选“低”），再点“立即检查”",
+            _ when offered == false => $"该浏览器不能播放 {codec} 视频，请换用较新的浏览器",
+            _ when reordered => "视频流含有 B 帧，浏览器不能实时播放。请在摄像机上关闭 B 帧（编码复杂度选“低”），再点击“立即检查”",
             _ => null,
         };
     }

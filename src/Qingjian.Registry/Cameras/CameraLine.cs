@@ -19,7 +19,7 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
     public const string ForeignAddressMessage = "地址不在管理员设置的摄像机网段内";
     private const string NeedsAccount = "需要账号",
         NotTrusted = "证书不受信任",
-        WrongLogin = NeedsAccount + "：账号或者密码不对";
+        WrongLogin = NeedsAccount + "：账号或密码不正确";
     private const int LargestPicture = 5 * 1024 * 1024;
 
     // Cameras lock an account after a few wrong passwords, and with it the plant's own access.
@@ -55,7 +55,7 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
         {
             var fault = await RunWithTimeout(
                 options.Value.AnswerSeconds,
-                async limit => (picture = await Fetch(new(address), login, trusted, limit)).Length == 0 ? "对方给出的不是图片，或者超过5 MB" : "",
+                async limit => (picture = await Fetch(new(address), login, trusted, limit)).Length == 0 ? "对方返回的不是图片，或超过5 MB" : "",
                 ct
             );
             return new(picture, fault);
@@ -91,9 +91,9 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
             return (answer = await Describe(new(address), login, limit)) switch
             {
                 null => "对方不是视频服务",
-                { Status: 200 } => answer.Codec is null ? "这个地址没有视频" : "",
-                { Status: 404 } => "对方没有这一路视频（404）：地址有误，或者摄像机不在线",
-                { Status: >= 300 and < 400 } => "对方要求转到别的地址，请直接填写转到的地址",
+                { Status: 200 } => answer.Codec is null ? "该地址没有视频" : "",
+                { Status: 404 } => "对方没有该路视频（404）：地址有误，或摄像机不在线",
+                { Status: >= 300 and < 400 } => "对方要求转到其他地址，请直接填写转到的地址",
                 _ => $"对方拒绝（{answer.Status}）",
             };
         }
@@ -146,7 +146,7 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
         handler.SslOptions.RemoteCertificateValidationCallback = (_, certificate, _, errors) =>
         {
             if (errors != SslPolicyErrors.None && certificate?.GetCertHashString(HashAlgorithmName.SHA256) is { } shown && shown != trusted)
-                throw new CertificateException(trusted is null ? $"对方的{NotTrusted}" : $"对方换了证书，新{NotTrusted}", shown);
+                throw new CertificateException(trusted is null ? $"对方的{NotTrusted}" : $"对方已更换证书，新{NotTrusted}", shown);
             return certificate is not null;
         };
         return new(handler) { Timeout = Timeout.InfiniteTimeSpan };
@@ -174,7 +174,7 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
         return login.Answer(challenges, method, target, address.Scheme == "https")
             ?? throw new LoginException(
                 challenges.Any(CameraLogin.IsBasic)
-                    ? $"{NeedsAccount}：对方只接受明文认证，请在摄像机上改用摘要认证（Digest），或者勾选“允许明文认证”"
+                    ? $"{NeedsAccount}：对方只接受明文认证，请在摄像机上改用摘要认证（Digest），或勾选“允许明文认证”"
                     : $"{NeedsAccount}：对方的认证方式不受支持，请改用摘要认证（Digest），算法选 MD5"
             );
     }
@@ -260,7 +260,7 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
         }
         catch (OperationCanceledException) when (!ct.IsCancellationRequested)
         {
-            return $"{seconds}秒内没有应答";
+            return $"{seconds}秒内未应答";
         }
         catch (LoginException fault)
         {
@@ -276,11 +276,11 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
         }
         catch (HttpRequestException fault) when (fault.HttpRequestError == HttpRequestError.SecureConnectionError)
         {
-            return (fault.GetBaseException() as CertificateException)?.Message ?? "建立不了加密连接：这个端口不是 https，或者对方的加密方式太旧";
+            return (fault.GetBaseException() as CertificateException)?.Message ?? "无法建立加密连接：该端口不是 https，或对方的加密方式过旧";
         }
         catch (Exception fault) when (fault is HttpRequestException or SocketException or IOException)
         {
-            return "连接不上";
+            return "无法连接";
         }
     }
 

@@ -24,5 +24,5 @@ internal sealed class CameraPicture : IDivisionScoped, IOfEnterprise
     public string? FileId { get; set; }
 
     /// <summary>Why there is no picture; empty when there is.</summary>
-    public string Fault { get; set; } = "还没有取到图片";
+    public string Fault { get; set; } = "尚未获取到图片";
 }

@@ -27,7 +27,8 @@ internal static class CameraSettings
         )]
             string Networks,
         [FormField("循环录像保存小时数", Min = 2, Max = 720, Hint = "日均值在次日判定，企业也常在次日才标记，建议不少于 36 小时。")] int BufferHours,
-        [FormField("循环录像最多占用（GB）", Min = 1, Max = 100_000, Hint = "一路 512 kbps 的子码流，36 小时约 8 GB。写满后先删最早的。")] int BufferGigabytes,
+        [FormField("循环录像最多占用（GB）", Min = 1, Max = 100_000, Hint = "一路 512 kbps 的子码流，36 小时约 8 GB。写满后优先删除最早的录像。")]
+            int BufferGigabytes,
         [FormField("自动留存的限额（GB）", Max = 100_000, Hint = "留存的录像是证据，不会删除，并且进入备份。人工留存不受此限。")] int ClipGigabytes
     );
 
@@ -52,7 +53,7 @@ internal static class CameraSettings
             return Refusal.OfField(
                 "camera-networks",
                 "networks",
-                $"“{invalidPart}”不能用。请填写地址（10.5.0.7）或者网段（10.20.0.0/16），不写域名和本机地址。"
+                $"“{invalidPart}”无效。请填写地址（10.5.0.7）或网段（10.20.0.0/16），不能填写域名和本机地址。"
             );
         // Enterprises type the addresses of their cameras, and must not have the server call the computers of the office.
         if (
@@ -62,7 +63,7 @@ internal static class CameraSettings
             return Refusal.OfField(
                 "camera-networks",
                 "networks",
-                $"“{officeNetwork}”包含您这台办公电脑（{callerAddress}）。请缩小网段，或者逐个填写摄像机的地址。"
+                $"“{officeNetwork}”包含您当前使用的办公电脑（{callerAddress}）。请缩小网段，或逐个填写摄像机的地址。"
             );
         var networks = string.Join(',', parts);
         var summary =

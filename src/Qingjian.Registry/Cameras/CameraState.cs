@@ -16,5 +16,5 @@ internal sealed class CameraState : IDivisionScoped, IOfEnterprise, IVersioned
     public DateTimeOffset Since { get; set; }
     public long Version { get; set; }
 
-    public string DescribeFault() => CameraLine.WantsAccount(Fault) ? Fault : $"没有应答（{Fault}）";
+    public string DescribeFault() => CameraLine.WantsAccount(Fault) ? Fault : $"未应答（{Fault}）";
 }

@@ -15,7 +15,7 @@ internal static class CamerasModule
             .BindChecked("Cameras")
             .Validate(
                 cameras => cameras.IsValid,
-                "Cameras:Networks 应为摄像机的地址（例如 10.0.0.5）或者网段（例如 10.0.0.0/24），用逗号隔开，不写域名，也不能包括所有地址。"
+                "Cameras:Networks 应为摄像机的地址（例如 10.0.0.5）或网段（例如 10.0.0.0/24），用逗号隔开，不能填写域名，也不能包括所有地址。"
             );
         services.AddSingleton<CameraLine>().AddSingleton<IStreams, CameraLine>().AddScoped<ICameras, WantPictures>();
         services.AddRecurring<WatchCameras>(TimeSpan.FromMinutes(5)).AddRecurring<TakePictures>(TimeSpan.FromSeconds(5));

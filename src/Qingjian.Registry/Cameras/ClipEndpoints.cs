@@ -110,15 +110,15 @@ internal static class ClipEndpoints
         if (FormFields.Validate(request) is { } fault)
             return fault;
         if (!camera.Records)
-            return Refusal.Of("camera-not-recorded", "这台摄像机没有开启录像。请监控中心在“视频监控”中开启，此后的录像才能留存。");
+            return Refusal.Of("camera-not-recorded", "该摄像机未开启录像。请监控中心在“视频监控”中开启，此后的录像才能留存。");
         var hours = options.Value.BufferHours;
         if (request.From > db.Now || request.From < db.Now.AddHours(-hours))
-            return Refusal.OfField("clip-time", "from", $"循环录像只保存最近 {hours} 小时，请选择这段时间内的开始时间。");
+            return Refusal.OfField("clip-time", "from", $"循环录像只保存最近 {hours} 小时，请选择该时段内的开始时间。");
         var outletId = (await find.WithOutlets([camera], ct)).Select(each => each.OutletId).FirstOrDefault();
         var (key, period) = ($"chosen {request.From.ToUnixTimeSeconds()} {request.Minutes}", (request.From, request.From.AddMinutes(request.Minutes)));
         return await clips.Add([camera], outletId, ClipCause.Chosen, key, period, request.Reason.Trim(), ct)
             ? null
-            : Refusal.OfField("clip-known", "from", "这一段已经留存过，请在“留存录像”中查看。");
+            : Refusal.OfField("clip-known", "from", "该段录像已经留存，请在“留存录像”中查看。");
     }
 
     private sealed class ListedClip

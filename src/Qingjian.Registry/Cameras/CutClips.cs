@@ -13,7 +13,7 @@ internal sealed class CutClips(RegistryDb db, MediaServer media, FileStore files
     private const int BudgetDays = 30;
     private const int MaxClipsPerDay = 6;
     private const long MaxClipBytes = 500L << 20;
-    private const string NoRecording = "这段时间没有录像：当时没有接到视频，或者循环录像已被覆盖";
+    private const string NoRecording = "该时段没有录像：当时未接收到视频，或循环录像已被覆盖";
 
     public Task Run(CancellationToken ct)
     {
@@ -32,7 +32,7 @@ internal sealed class CutClips(RegistryDb db, MediaServer media, FileStore files
         }
         catch (Exception fault) when (fault is MediaServerException or DiskReserveException)
         {
-            clip.Remark = $"还没有截取，稍后自动重试。{fault.Message}";
+            clip.Remark = $"尚未截取，稍后自动重试。{fault.Message}";
         }
         if (db.Entry(clip).State == EntityState.Unchanged)
             return;
@@ -76,10 +76,10 @@ internal sealed class CutClips(RegistryDb db, MediaServer media, FileStore files
         var automaticClips = db.CameraClips.Where(c => c.FileId != null && c.Cause != ClipCause.Chosen);
         // Counted by cause, so that an enterprise cannot use up the day's clips with marks.
         if (await automaticClips.CountAsync(c => c.CameraId == clip.CameraId && c.Cause == clip.Cause && c.At >= day && c.At < nextDay, ct) >= MaxClipsPerDay)
-            return $"当天已自动留存 {MaxClipsPerDay} 段同类录像；还需要这一段的，请及时人工留存";
+            return $"当天已自动留存 {MaxClipsPerDay} 段同类录像；如仍需该段录像，请及时人工留存";
         var sizes = await automaticClips.Where(c => c.DoneAt >= month).Select(c => c.Size).ToListAsync(ct);
         return sizes.Sum() >= (long)options.Value.ClipGigabytes << 30
-            ? $"近 {BudgetDays} 天自动留存的录像已达 {options.Value.ClipGigabytes} GB 上限；请及时人工留存，或者请系统管理员调高上限"
+            ? $"近 {BudgetDays} 天自动留存的录像已达 {options.Value.ClipGigabytes} GB 上限；请及时人工留存，或请系统管理员调高上限"
             : null;
     }
 
@@ -103,11 +103,11 @@ internal sealed class CutClips(RegistryDb db, MediaServer media, FileStore files
         if (!await media.WriteClip(path, span, film, ct))
             return NoRecording;
         if (film.Length > MaxClipBytes)
-            return $"这段录像超过 {MaxClipBytes >> 20} MB，请分成几段人工留存";
+            return $"该段录像超过 {MaxClipBytes >> 20} MB，请分成几段人工留存";
         film.Position = 0;
         var name = $"{clip.Camera} {BeijingTime.ClockOf(span.From):yyyyMMdd-HHmmss}.mp4";
         if (!(await files.Save(film, name, clip.Division, enterpriseId: null, MaxClipBytes, ct)).Try(out var file, out _))
-            return "视频服务给出的录像不是 MP4 文件，请人工留存一次";
+            return "视频服务返回的录像不是 MP4 文件，请人工留存一次";
         var isComplete = (clip.ToAt - clip.FromAt) - (span.To - span.From) < TimeSpan.FromSeconds(2);
         var remark = isComplete ? "" : $"{clip.DescribePeriod()}的录像不完整，留存的是其中最长的连续一段";
         (clip.FileId, clip.Sha256, clip.Size, clip.FromAt, clip.ToAt) = (file.Id, file.Sha256, file.Size, span.From, span.To);

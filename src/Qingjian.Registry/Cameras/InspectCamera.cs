@@ -39,6 +39,6 @@ internal sealed class InspectCamera(FindCameras cameraFinder, CameraLine line, C
         }
         var thumbnail = PictureCheck.ToThumbnail(still.Picture);
         var frame = camera.Stream is { } stream && stream != source ? await stills.Take(camera, stream, ct) : still;
-        return new(frame.Fault == StreamFrames.NoPicture ? frame.Fault : "", probe, thumbnail is null ? "图片打不开" : "", thumbnail, frame.Reordered);
+        return new(frame.Fault == StreamFrames.NoPicture ? frame.Fault : "", probe, thumbnail is null ? "图片无法打开" : "", thumbnail, frame.Reordered);
     }
 }

@@ -98,9 +98,9 @@ internal static class ListCameras
             var (entry, health) = (camera.Entry, healths.GetValueOrDefault(camera.Id));
             var (condition, detail, since) = CameraConditions.Evaluate(camera, states.GetValueOrDefault(camera.Id), health, options.Value);
             if (CameraLine.WantsTrust(detail))
-                detail += "。是摄像机自带的证书的，请点“信任证书”";
+                detail += "。如为摄像机自带的证书，请点击“信任证书”";
             if (detail.Length == 0 && camera.Records && !outlets.Contains(camera.Id))
-                detail = "没有关联已登记的排放口，不会自动留存录像；请在档案中核对排放口编号";
+                detail = "未关联已登记的排放口，不会自动留存录像；请在档案中核对排放口编号";
             return new(
                 camera.Id,
                 entry.Division,
@@ -119,7 +119,7 @@ internal static class ListCameras
                 db.Caller.May(Permission.EditSources) ? camera.Setup?.Account ?? "" : "",
                 health?.Codec,
                 camera.Records,
-                camera.RecordingOutdated ? "地址改过，请核对后重新开启"
+                camera.RecordingOutdated ? "地址已修改，请核对后重新开启"
                     : !camera.Records ? "未开启"
                     : activePaths.Contains(camera.Path) ? "录像中"
                     : "未在录像",

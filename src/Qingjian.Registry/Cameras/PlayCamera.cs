@@ -37,7 +37,7 @@ internal static class PlayCamera
         async Task<Refusal?> Prepare()
         {
             if (camera.Stream is not { } address)
-                return Refusal.Of("camera-no-stream", "页面内只能播放以 rtsp:// 开头的地址。请向视频平台索取这一路的 rtsp 地址，填入档案的“播放地址”。");
+                return Refusal.Of("camera-no-stream", "页面内只能播放以 rtsp:// 开头的地址。请向视频平台索取该路的 rtsp 地址，填入档案的“播放地址”。");
             var probe = await line.Probe(address, find.FindLogin(camera, address), ct);
             if (probe.Fault.Length > 0)
                 return Refuse(probe.Fault);
@@ -68,7 +68,7 @@ internal static class PlayCamera
         if (await find.FindById(id, ct) is not { } camera)
             return Refusal.NotFound;
         if (camera.PictureAddress is not { } address)
-            return Refusal.Of("camera-no-picture", "请先在企业档案中填写截图地址，或者以 rtsp:// 开头的播放地址。");
+            return Refusal.Of("camera-no-picture", "请先在企业档案中填写截图地址，或以 rtsp:// 开头的播放地址。");
         var still = await stills.Take(camera, address, ct);
         if (still.Fault.Length > 0)
             return Refuse(still.Fault);
@@ -81,8 +81,8 @@ internal static class PlayCamera
 
     private static Refusal Refuse(string fault) =>
         CameraLine.WantsAccount(fault) ? Refusal.Of("camera-needs-account", $"{fault}。请监控中心在“视频监控”中设置账号。")
-        : CameraLine.WantsTrust(fault) ? Refusal.Of("camera-fault", $"{fault}。请监控中心在“视频监控”中点“信任证书”。")
+        : CameraLine.WantsTrust(fault) ? Refusal.Of("camera-fault", $"{fault}。请监控中心在“视频监控”中点击“信任证书”。")
         : fault == StreamFrames.NoLogin ? Refusal.Of("camera-fault", $"{fault}。")
-        : fault == CameraLine.ForeignAddressMessage ? Refusal.Of("camera-foreign", $"{fault}。请系统管理员在“系统设置 › 摄像机”中加入它的网段。")
-        : Refusal.Of("camera-fault", $"取不到画面：{fault}。请核对地址，或者联系运维单位。");
+        : fault == CameraLine.ForeignAddressMessage ? Refusal.Of("camera-foreign", $"{fault}。请系统管理员在“系统设置 › 摄像机”中加入其网段。")
+        : Refusal.Of("camera-fault", $"无法获取画面：{fault}。请核对地址，或联系运维单位。");
 }

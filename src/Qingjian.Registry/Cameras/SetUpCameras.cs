@@ -12,7 +12,7 @@ internal static class SetUpCameras
 
     internal sealed record Login(
         IReadOnlyList<Shown> Cameras,
-        [FormField("账号", Optional = true, Hint = "建议用只能预览的账号。账号和密码都不填，就是清除。")] string Account,
+        [FormField("账号", Optional = true, Hint = "建议使用仅有预览权限的账号。账号和密码均留空表示清除。")] string Account,
         [FormField("密码", Optional = true)] string Password,
         [FormField("允许明文认证（只用于专网内的老式设备）", Optional = true)] bool AllowsPlain = false
     );
@@ -55,11 +55,11 @@ internal static class SetUpCameras
             return Refusal.NotFound;
         // An enterprise may edit its own entry while the form is open.
         if (cameras.Find(camera => !request.Cameras.Contains(new(camera.Id, camera.Stamp))) is { } changedCamera)
-            return Refusal.Of("camera-changed", $"“{changedCamera.Name}”的地址或者账号刚被改过，请刷新列表，核对地址后再设置。");
+            return Refusal.Of("camera-changed", $"“{changedCamera.Name}”的地址或账号刚被修改，请刷新列表，核对地址后再设置。");
         var login = account.Length == 0 ? null : new CameraLogin(NewId.Make(), account, request.Password, request.AllowsPlain);
         // A mistyped password, tried on 200 channels, would lock the account of the platform.
         if (login is not null && await TryLogin(cameras[0], login, line, ct) is var fault && CameraLine.WantsAccount(fault))
-            return Refusal.OfField("camera-login", "password", $"用“{cameras[0].Name}”试了一次：{fault.Split('：', 2)[^1]}。没有保存，请核对。");
+            return Refusal.OfField("camera-login", "password", $"使用“{cameras[0].Name}”测试的结果：{fault.Split('：', 2)[^1]}。未保存，请核对。");
         foreach (var camera in cameras)
         {
             var setup = await GetOrAddSetup(camera, db, ct);
@@ -98,7 +98,7 @@ internal static class SetUpCameras
             .ToLookup(each => each.Host);
         cameras.RemoveAll(camera => withdraws ? camera.Certificates.Count == 0 : !camera.SecureAddresses.Any(each => byHost.Contains(each.Authority)));
         if (cameras.Count == 0)
-            return Refusal.Of("camera-certificate", "所选的摄像机没有这样的证书，也许地址刚被改过。请刷新列表后再试。");
+            return Refusal.Of("camera-certificate", "所选的摄像机没有该证书，可能地址刚被修改。请刷新列表后再试。");
         foreach (var camera in cameras)
         {
             // The audit record takes its area from this row.
@@ -133,7 +133,7 @@ internal static class SetUpCameras
         if (await FindSelected(request.Ids, find, ct) is not { } cameras)
             return Refusal.NotFound;
         if (request is { Records: null, PictureIgnored: null })
-            return Refusal.Of("camera-switch", "请选择要开启或者关闭的一项。");
+            return Refusal.Of("camera-switch", "请选择要开启或关闭的一项。");
         cameras.RemoveAll(camera => request.Records == true && camera.Stream is null);
         if (cameras.Count == 0)
             return Refusal.Of("camera-no-stream", "录像需要以 rtsp:// 开头的播放地址，请先在企业档案中填写。");
@@ -170,7 +170,7 @@ internal static class SetUpCameras
             count++;
         }
         live.Raise("sources");
-        return count == 0 ? Refusal.Of("camera-sound", "所选的摄像机现在没有异常，不需登记。") : new Changed(count);
+        return count == 0 ? Refusal.Of("camera-sound", "所选的摄像机目前无异常，无需登记。") : new Changed(count);
     }
 
     private static async Task<Refusal?> Check(string id, FindCameras find, WatchCameras watch, CancellationToken ct)

@@ -13,8 +13,8 @@ internal sealed class StreamFrames(IOptions<CameraOptions> options) : IDisposabl
     public const string NoPicture = "视频流没有画面";
 
     /// <summary>The camera has just admitted the same account. ffmpeg knows no Digest but MD5, and answers only the last of several challenges.</summary>
-    public const string NoLogin = "账号是对的，但截图程序 ffmpeg 登录不了（它不支持 SHA-256）；请填写截图地址，或者在摄像机上把“RTSP 摘要算法”改为只用 MD5";
-    private const string NoProgram = "服务器没有安装 ffmpeg（5.0 以上），不能从视频流截图；请填写截图地址，或者请系统管理员安装";
+    public const string NoLogin = "账号正确，但截图程序 ffmpeg 无法登录（不支持 SHA-256）；请填写截图地址，或在摄像机上将“RTSP 摘要算法”改为只用 MD5";
+    private const string NoProgram = "服务器未安装 ffmpeg（5.0 以上），不能从视频流截图；请填写截图地址，或请系统管理员安装";
 
     // Pictures before the first key frame are incomplete. The three after it show whether there are B-frames.
     private const string Arguments =

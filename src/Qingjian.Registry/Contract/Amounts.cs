@@ -114,7 +114,7 @@ public static partial class Amounts
         if (Ratio(unit, "元") is not null)
             typed = ToFigures(UserInput.ToHalfWidth(typed));
         if (UserInput.ToHalfWidth(typed).EndsWith('%') && unit is not ("" or "%"))
-            return Refusal.Of("typed-unit", $"“{typed}”是百分数，这里应当是以{unit}计的数，请核对。");
+            return Refusal.Of("typed-unit", $"“{typed}”是百分数，此处应当是以{unit}计的数，请核对。");
         if (UserInput.ReadNumber(typed).Try(out var bare, out var why))
             return UserInput.TrimZeros(bare);
         if (!UserInput.ReadWithUnit(typed).Try(out var measured, out _))

@@ -42,7 +42,7 @@ public sealed partial class FactorWords(ISourceRules rules)
         {
             [var one] => one,
             [] when Shape().IsMatch(first) => first,
-            [] => Refusal.OfField("factor-unknown", "code", $"没有“{typed.Trim()}”这个因子，请从列表中选择，或者填写HJ 212编码，如w01018。"),
+            [] => Refusal.OfField("factor-unknown", "code", $"没有因子“{typed.Trim()}”，请从列表中选择，或填写HJ 212编码，如w01018。"),
             var several => Refusal.OfField("factor-unclear", "code", $"“{typed.Trim()}”可能是{string.Join('、', several.Take(4))}，请填写编码。"),
         };
     }

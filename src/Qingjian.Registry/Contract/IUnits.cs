@@ -90,10 +90,10 @@ public sealed class UnitBook(IReadOnlyList<NamedUnit> all)
         ArgumentNullException.ThrowIfNull(work);
         Rule<string?> knownUnitRule = new(
             "unit-unknown",
-            "部门在部门名录里",
+            "部门在部门名录中",
             "",
             name => Find(name, division) is null,
-            $"部门名录里没有“{UserInput.Text(text)}”，请从列表中选择，或者先把它加入名录。"
+            $"部门名录中没有“{UserInput.Text(text)}”，请从列表中选择，或先将其加入名录。"
         )
         {
             Field = field,

@@ -13,7 +13,7 @@ public static class OwnApproval
         ArgumentNullException.ThrowIfNull(holders);
         ArgumentNullException.ThrowIfNull(work);
         return (await holders.ListHoldersIn(permission, division, work.Cancellation)).Any(person => !work.Caller.Is(person))
-            ? Refusal.OfCaller("own-approval", "该事项由您登记或者经办，不能自己批准，请由另一位局领导批准。")
+            ? Refusal.OfCaller("own-approval", "该事项由您登记或经办，不能自己批准，请由另一位局领导批准。")
             : null;
     }
 }

@@ -49,7 +49,7 @@ public static partial class Plants
             matches = [.. plants.Where(plant => NameKey(plant.Name) == key)];
         return matches is [var one]
             ? one
-            : Refusal.Of("plant-unclear", $"这个单位有{plants.Count}个厂区：{DescribePlants(plants)}。请改填其中一个厂区的名称或者排污许可证编号。");
+            : Refusal.Of("plant-unclear", $"该单位有{plants.Count}个厂区：{DescribePlants(plants)}。请改填其中一个厂区的名称或排污许可证编号。");
     }
 
     /// <summary>Whether two sources with one credit code are the same plant. If both have permits, those decide; otherwise the plants differ only if both name

@@ -5,7 +5,7 @@ internal sealed class EnterRatingObjection(FileStore files) : EntityAction<Credi
 {
     internal sealed record Request(
         long Version,
-        [FormField("提出日期", NotFuture = true, Hint = "企业交来或者寄出异议的那一天。")] DateOnly On,
+        [FormField("提出日期", NotFuture = true, Hint = "企业交来或寄出异议的日期。")] DateOnly On,
         [FormField("企业的理由", MaxLength = 500)] string Reason,
         [FormField("异议书和证明材料", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest, IHasReason;

@@ -12,7 +12,7 @@ internal sealed record Plea(
     {
         IReadOnlyList<string> proofs = [.. (FileIds ?? []).Distinct()];
         if ((await files.Find(proofs, work.Cancellation)).Count < proofs.Count)
-            return Refusal.OfField("file-unknown", "fileIds", "有附件没有上传完，请重新上传。");
+            return Refusal.OfField("file-unknown", "fileIds", "部分附件未上传完成，请重新上传。");
         (rating.Objection, rating.FileIds, rating.Answer, rating.AskedAt) = (Reason.Trim(), proofs, "", work.Now);
         return null;
     }

@@ -12,7 +12,7 @@ internal static class RateEnterprises
 
     /// <param name="Year">Calendar year that is over.</param>
     /// <param name="EnterpriseId">One enterprise; null for all key units.</param>
-    internal sealed record Request([FormField("评价年度", Hint = "为管辖范围内还没有评价的重点排污单位计分")] int Year, string? EnterpriseId = null);
+    internal sealed record Request([FormField("评价年度", Hint = "为管辖范围内尚未评价的重点排污单位计分")] int Year, string? EnterpriseId = null);
 
     /// <param name="Rated">How many results there are now.</param>
     /// <param name="Left">Key units that still have none.</param>
@@ -32,7 +32,7 @@ internal static class RateEnterprises
         var today = db.Today;
         // What happens until the last day of a year counts in it.
         if (request.Year >= today.Year)
-            return Refusal.OfField("rating-year", "year", $"{request.Year}年还没有结束，年内的处罚和超标都要计分，请在次年1月1日以后评价。");
+            return Refusal.OfField("rating-year", "year", $"{request.Year}年尚未结束，年内的处罚和超标均须计分，请在次年1月1日以后评价。");
         if (request.Year < 2014)
             return Refusal.OfField("rating-year", "year", $"请选择2014年至{today.Year - 1}年之间的年度。");
         var ratedIds = db.Ratings.Where(r => r.Year == request.Year).Select(r => r.EnterpriseId);
@@ -43,7 +43,7 @@ internal static class RateEnterprises
         if (unratedCount == 0)
             return Refusal.Of(
                 "rating-none",
-                request.EnterpriseId is null ? $"{request.Year}年度没有尚未评价的重点排污单位。" : $"这家企业{request.Year}年度已经评价过，或者不在管辖范围内。"
+                request.EnterpriseId is null ? $"{request.Year}年度没有尚未评价的重点排污单位。" : $"该企业{request.Year}年度已经评价过，或不在管辖范围内。"
             );
         var firms = await unrated.OrderBy(e => e.Id).Take(MaxPerRequest).ToListAsync(ct);
         var lastDay = Rate.LastDay(request.Year);

@@ -7,7 +7,7 @@ internal sealed class StrikeDeductions(CreditLaw law) : EntityAction<CreditRatin
     internal sealed record Request(
         long Version,
         [FormField("答复企业的理由", MaxLength = 500)] string Reason,
-        [FormField("撤销哪些扣分", Optional = true, Hint = "都不选则维持原结果。")] IReadOnlyList<int> Struck
+        [FormField("撤销的扣分项", Optional = true, Hint = "均不选则维持原结果。")] IReadOnlyList<int> Struck
     ) : IRequest, IHasReason;
 
     public override Task<Refusal?> Guard(CreditRating entity, UnitOfWork work) =>
@@ -16,7 +16,7 @@ internal sealed class StrikeDeductions(CreditLaw law) : EntityAction<CreditRatin
     public override Task<Refusal?> Execute(CreditRating entity, Request request, UnitOfWork work)
     {
         if (request.Struck.Any(at => at < 0 || at >= entity.Deductions.Count || entity.Deductions[at].StruckFor is not null))
-            return Task.FromResult<Refusal?>(Refusal.OfField("rating-deduction", "struck", "所选扣分已经撤销或者不存在，请刷新后再选。"));
+            return Task.FromResult<Refusal?>(Refusal.OfField("rating-deduction", "struck", "所选扣分已经撤销或不存在，请刷新后重新选择。"));
         var before = (entity.Points, entity.Level);
         entity.Deductions = [.. entity.Deductions.Select((each, at) => request.Struck.Contains(at) ? each with { StruckFor = request.Reason.Trim() } : each)];
         (entity.Points, entity.Level) = law.GetTable(Rate.LastDay(entity.Year)).Score(entity.Deductions);

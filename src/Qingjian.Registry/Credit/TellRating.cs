@@ -3,8 +3,10 @@ namespace Qingjian.Registry.Credit;
 /// <summary>登记书面告知: the time for objections runs from this day. Entered again, it corrects the day.</summary>
 internal sealed class TellRating : EntityAction<CreditRating, TellRating.Request>
 {
-    internal sealed record Request(long Version, [FormField("告知日期", NotFuture = true, Hint = "企业收到书面告知的那一天。填错的，再登记一次。")] DateOnly On)
-        : IRequest;
+    internal sealed record Request(
+        long Version,
+        [FormField("告知日期", NotFuture = true, Hint = "企业收到书面告知的日期。如填写有误，请重新登记。")] DateOnly On
+    ) : IRequest;
 
     public override Task<Refusal?> Execute(CreditRating entity, Request request, UnitOfWork work)
     {
@@ -25,7 +27,7 @@ internal sealed class UntellRating : EntityAction<CreditRating, ReasonRequest>
     public override Task<Refusal?> Execute(CreditRating entity, ReasonRequest request, UnitOfWork work)
     {
         if (entity.ToldOn is null)
-            return Task.FromResult<Refusal?>(Refusal.Of("rating-untold", "没有登记过书面告知，不必撤回。"));
+            return Task.FromResult<Refusal?>(Refusal.Of("rating-untold", "未登记过书面告知，不必撤回。"));
         entity.StartObjectionPeriod(null);
         return Task.FromResult<Refusal?>(null);
     }

@@ -9,7 +9,7 @@ internal sealed class WithdrawRatingObjection(RegistryDb db) : EntityAction<Cred
     {
         var objectionKind = $"{CreditStateMachine.Table.AuditPrefix}.object";
         return await db.Set<Step>().AnyAsync(step => step.ObjectId == entity.Id && step.Kind == objectionKind, work.Cancellation)
-            ? Refusal.Of("rating-objection-own", "这是企业自己在网上提出的异议，不能撤回，请复核后答复。")
+            ? Refusal.Of("rating-objection-own", "该异议由企业在网上提出，不能撤回，请复核后答复。")
             : null;
     }
 

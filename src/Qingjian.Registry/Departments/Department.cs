@@ -56,7 +56,7 @@ internal sealed class Department : IStateful<DepartmentState>, IInstallationWide
     public Refusal? CheckOwnCity(Caller caller) =>
         Area.StartsWith(caller.Division[..Math.Min(4, caller.Division.Length)], StringComparison.Ordinal)
             ? null
-            : Refusal.OfCaller("department-foreign", "这个部门由其他地市登记，请由当地修改。");
+            : Refusal.OfCaller("department-foreign", "该部门由其他地市登记，请由当地修改。");
 
     public InboxSummary DescribeForInbox() => new("department", "部门名录", Name, "", State.InChinese(), $"/departments/{Id}");
 }
@@ -65,7 +65,7 @@ internal static class DepartmentStateMachine
 {
     public static readonly StateMachine<Department, DepartmentState> Table = new StateMachine<Department, DepartmentState>("department", "部门")
         .UserAction<EditDepartment, EditDepartment.Request>("edit", "修改", Permission.CheckOrders, Transition.From(DepartmentState.InUse))
-        .OneAtATime("每个部门有自己的名称，请逐个修改。")
+        .OneAtATime("各部门的名称不同，请逐个修改。")
         .UserAction<MergeDepartment, MergeDepartment.Request>(
             "merge",
             "合并",

@@ -21,7 +21,7 @@ internal sealed class EditDepartment(IUnits units, IDivisions divisions) : Entit
     {
         var (name, formerName, before) = (UserInput.Line(request.Name), entity.Name, ListFields(entity));
         if (entity.OrganisationId is not null && name != formerName)
-            return Refusal.OfField("department-own", "name", "这是本局的机构，名称请在机构的页面修改；这里只改别名。");
+            return Refusal.OfField("department-own", "name", "这是本局的机构，名称请在机构的页面修改；此处仅可修改别名。");
         entity.Area = UserInput.Text(request.Division) is { Length: > 0 } area ? area : entity.Area;
         if (divisions.Find(entity.Area) is not { } place || entity.CheckOwnCity(work.Caller) is not null)
             return Refusal.OfField("department-division", "division", "请选择本市的区县。");
@@ -55,12 +55,14 @@ internal sealed class EditDepartment(IUnits units, IDivisions divisions) : Entit
 /// <summary>合并 of a duplicate: all its names mean the other unit from now on.</summary>
 internal sealed class MergeDepartment(IUnits units, OtherNames others) : EntityAction<Department, MergeDepartment.Request>
 {
-    internal sealed record Request(long Version, [FormField("合并到", Picker = Picker.Unit, Hint = "以前交给它的事项，此后都算在所选的单位名下")] string Into)
-        : IRequest;
+    internal sealed record Request(
+        long Version,
+        [FormField("合并到", Picker = Picker.Unit, Hint = "此前交给该部门的事项，此后均计入所选的单位名下")] string Into
+    ) : IRequest;
 
     public override Task<Refusal?> Guard(Department entity, UnitOfWork work) =>
         Task.FromResult(
-            entity.CheckOwnCity(work.Caller) ?? (entity.OrganisationId is null ? null : Refusal.Of("department-own", "本局的机构不能合并到别的单位。"))
+            entity.CheckOwnCity(work.Caller) ?? (entity.OrganisationId is null ? null : Refusal.Of("department-own", "本局的机构不能合并到其他单位。"))
         );
 
     public override async Task<Refusal?> Execute(Department entity, Request request, UnitOfWork work)
@@ -81,7 +83,7 @@ internal sealed class RestoreDepartment(RegistryDb db, IUnits units) : EntityAct
     {
         var holder = (await units.LoadBook(work.Cancellation)).Find(entity.Name, entity.Area);
         if (holder is not null && holder.Id != entity.OrganisationId && UserInput.NameKey(holder.Name) == UserInput.NameKey(entity.Name))
-            return Refusal.Of("department-known", $"名录里已有“{holder.Name}”，不必恢复。");
+            return Refusal.Of("department-known", $"名录中已有“{holder.Name}”，不必恢复。");
         var merged = entity.MergedInto is not null;
         entity.MergedInto = null;
         return merged && holder is not null && await OtherNames.FindRow(db, holder, work.Cancellation) is { } row

@@ -25,10 +25,10 @@ internal sealed class DepartmentImport(RegistryDb db, IUnits units, IDivisions d
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
             new(Title, "公文上的全称。", Required: true, Example: "商州区住房和城乡建设局", Width: 32) { Also = ["部门名称", "单位名称", "单位全称", "部门"] },
             new(OtherNamesTitle, "简称和旧称，用顿号隔开。", Width: 30) { Also = ["简称", "曾用名"] },
-            new(Kind, "不填的按名称判断。", Choices: Cells.Words(Kinds), Width: 14) { Also = ["部门类别"] },
-            new(Area, "县（市、区）的名称或者6位代码；不填为本级。", Width: 14) { Also = ["区县", "区划代码"] },
+            new(Kind, "不填时按名称判断。", Choices: Cells.Words(Kinds), Width: 14) { Also = ["部门类别"] },
+            new(Area, "县（市、区）的名称或6位代码；不填默认为本级。", Width: 14) { Also = ["区县", "区划代码"] },
             new(Address, "寄送公文的地址。", Width: 30) { Also = ["办公地址", "通讯地址"] },
-            new(Phone, "办公室或者值班室的电话。", Width: 16) { Also = ["电话", "联系电话"] },
+            new(Phone, "办公室或值班室的电话。", Width: 16) { Also = ["电话", "联系电话"] },
         ]);
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
@@ -61,7 +61,7 @@ internal sealed class DepartmentImport(RegistryDb db, IUnits units, IDivisions d
                 cells.MarkKnown(Title, nameRefusal.Message);
             else if (!earlierRows.TryAdd(UserInput.NameKey(name), row.DescribePlace()))
                 cells.AddFault(Title, $"与{earlierRows[UserInput.NameKey(name)]}重复。");
-            cells.ReportFilled(Kind, department.Kind.InChinese(), "没有填写，按名称判断。");
+            cells.ReportFilled(Kind, department.Kind.InChinese(), "未填写，按名称判断。");
             return ValueTask.FromResult(cells.ToCheckedRow(new Dictionary<string, string>(), () =>
                 {
                     workflow.AddNew(department, "register", "加入部门名录");

@@ -26,7 +26,7 @@ internal static class DepartmentsModule
 
     internal sealed record Spelling(
         [FormField("原来的写法", MaxLength = 60)] string Text,
-        [FormField("指的是", Picker = Picker.Unit, Hint = "原来的写法记为它的别名，这样写的事项都算在它的名下")] string Unit
+        [FormField("指的是", Picker = Picker.Unit, Hint = "原名称记为其别名，使用该名称的事项均计入其名下")] string Unit
     );
 
     private static readonly ListDefinition<Department, Row> Definition = new("部门名录", Permission.ReadCases, each => each.RegisteredAt)
@@ -96,7 +96,7 @@ internal static class DepartmentsModule
         if (book.Find(request.Unit, db.Caller.DivisionCode) is not { } unit)
             return Refusal.OfField("unit-unknown", "unit", "请从名录中选择一个单位。");
         if (book.Find(request.Text, unit.Division) is { } existingUnit && existingUnit.Id != unit.Id)
-            return Refusal.OfField("department-known", "text", $"这种写法已经指“{existingUnit.Name}”，请在部门名录里修改或者合并它。");
+            return Refusal.OfField("department-known", "text", $"该名称已对应“{existingUnit.Name}”，请在部门名录中修改或合并。");
         return await others.AddAndCommit(unit, [UserInput.Line(request.Text)], ct);
     }
 }

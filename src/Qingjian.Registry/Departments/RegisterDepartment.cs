@@ -8,7 +8,7 @@ internal static class RegisterDepartment
     internal sealed record Request(
         [FormField("部门全称", MaxLength = 60, Example = "例如：商州区住房和城乡建设局")] string Name,
         [FormField("别名", MaxLength = 1000, Optional = true, Hint = OtherNamesHint)] string? OtherNames = null,
-        [FormField("类别", Optional = true, Hint = "不选的按名称判断")] DepartmentKind? Kind = null,
+        [FormField("类别", Optional = true, Hint = "不选时按名称判断")] DepartmentKind? Kind = null,
         [FormField("所在区县", Optional = true, Hint = "不选为本级")] string? Division = null,
         [FormField("地址", Optional = true)] string? Address = null,
         [FormField("办公电话", MaxLength = 30, Phone = true, Optional = true)] string? Phone = null
@@ -16,7 +16,7 @@ internal static class RegisterDepartment
 
     internal sealed record Registered(string Id, string Name);
 
-    public const string OtherNamesHint = "简称、旧称和常见的写法，用顿号隔开；这样写的都算这个部门";
+    public const string OtherNamesHint = "简称、旧称和常见的写法，用顿号隔开；使用这些名称的均视为该部门";
 
     public static async Task<Outcome<Registered>> Handle(
         [Validated] Request request,
@@ -53,6 +53,6 @@ internal static class RegisterDepartment
     /// <summary>Refuses a name that means another unit already.</summary>
     public static Refusal? CheckNameFree(UnitBook book, string name, string area, string? ownId) =>
         book.Find(name, area) is { } other && other.Id != ownId && (other.Division == area || UserInput.NameKey(other.Name) == UserInput.NameKey(name))
-            ? Refusal.OfField("department-known", "name", $"名录里已有“{other.Name}”，请直接选用它。")
+            ? Refusal.OfField("department-known", "name", $"名录中已有“{other.Name}”，请直接选用。")
             : null;
 }

@@ -8,7 +8,7 @@ internal static class KeepDisclosures
         [SignerLabel("年度")] int Year,
         [FormField("已披露的内容", Code = "disclosure-items")] IReadOnlyList<string> Items,
         [FormField("披露日期", NotFuture = true, Code = "disclosure-day")] DateOnly PublishedOn,
-        [FormField("公开网址", MaxLength = 500, Code = "disclosure-address", Hint = "公众可以直接打开的网页或者文件", Example = "以 http 开头的网址")]
+        [FormField("公开网址", MaxLength = 500, Code = "disclosure-address", Hint = "公众可以直接打开的网页或文件", Example = "以 http 开头的网址")]
             string Address,
         string? EnterpriseId = null
     );
@@ -27,7 +27,7 @@ internal static class KeepDisclosures
         if (FormFields.Validate(request, db.Today) is { } invalid)
             return invalid;
         if (!Uri.TryCreate(request.Address.Trim(), UriKind.Absolute, out var address) || address.Scheme is not ("http" or "https"))
-            return Refusal.OfField("disclosure-address", "address", "请填写公众可以打开的完整网址，以http://或者https://开头。");
+            return Refusal.OfField("disclosure-address", "address", "请填写公众可以打开的完整网址，以http://或https://开头。");
         var existingRows = await db
             .Disclosures.Where(d => d.EnterpriseId == source.Id && d.Year == request.Year && request.Items.Contains(d.Item))
             .ToListAsync(ct);

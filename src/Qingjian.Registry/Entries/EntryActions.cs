@@ -37,7 +37,7 @@ internal static class EntryActions
         if (owner.CheckNotMerged() is { } merged)
             return merged;
         if (law.Now.Find(request.Kind) is not { } kind)
-            return Refusal.OfField("entry-kind", "kind", "没有这种档案条目，请从列表中选择。");
+            return Refusal.OfField("entry-kind", "kind", "未找到该档案条目，请从列表中选择。");
         List<Refusal> faults = [];
         var answers = request.Read(kind, faults, await bodies.LoadBars(ct));
         var made = CreateEntry(owner.Id, owner.Division, kind, request, answers, db.Caller);
@@ -46,9 +46,9 @@ internal static class EntryActions
         if (law.Now.Origins.All(origin => origin.Code != made.Origin))
             faults.Add("origin", "请从列表中选择来源。");
         if (await db.Entries.AnyAsync(e => e.EnterpriseId == id && e.Kind == kind.Code && e.Name == made.Name && e.Origin == made.Origin, ct))
-            faults.Add(kind.NamedBy.Split(' ')[0], $"{law.Now.OriginName(made.Origin)}的{kind.Name}“{made.Name}”已在档案中，请直接修改它。");
+            faults.Add(kind.NamedBy.Split(' ')[0], $"{law.Now.OriginName(made.Origin)}的{kind.Name}“{made.Name}”已在档案中，请直接修改。");
         if ((await files.Find(made.Files, ct)).Count < made.Files.Count)
-            faults.Add("files", "有附件没有上传完，请重新上传。");
+            faults.Add("files", "部分附件未上传完成，请重新上传。");
         if (faults.Join() is { } refusal)
             return refusal;
         db.Entries.Add(made);
@@ -70,7 +70,7 @@ internal static class EntryActions
         if (await db.Entries.SingleOrDefaultAsync(e => e.Id == id, ct) is not { } row || law.Now.Find(row.Kind) is not { } kind)
             return Refusal.NotFound;
         if (db.Caller.EnterpriseId is not null && row.Origin != "enterprise")
-            return Refusal.Of("entry-of-others", "这一条不是本单位登记的，不能更改；如有不同，请另行登记，两种说法会并列。");
+            return Refusal.Of("entry-of-others", "该条目不是本单位登记的，不能更改；如有不同，请另行登记，两条记录将并列显示。");
         List<Refusal> faults = [];
         var answers = request.UnmaskPhones(row, kind).Read(kind, faults, await bodies.LoadBars(ct));
         db.ExpectVersion(row, request.Version);
@@ -83,7 +83,7 @@ internal static class EntryActions
         )
             faults.Add(kind.NamedBy.Split(' ')[0], $"{kind.Name}“{row.Name}”已在档案中。");
         if ((await files.Find(row.Files, ct)).Count < row.Files.Count)
-            faults.Add("files", "有附件没有上传完，请重新上传。");
+            faults.Add("files", "部分附件未上传完成，请重新上传。");
         if (faults.Join() is { } refusal)
             return refusal;
         await db.Commit(audit, ct);

@@ -48,7 +48,7 @@ internal sealed record EntryForm(
             else if (text.Length > 0)
                 validAnswers[field.Code] = text;
         foreach (var unknownCode in Answers.Keys.Except(kind.Fields.Select(field => field.Code)))
-            faults.Add(unknownCode, $"{kind.Name}没有“{unknownCode}”这一项。");
+            faults.Add(unknownCode, $"{kind.Name}没有“{unknownCode}”一项。");
         if (Until < From)
             faults.Add("until", "截止日期早于起始日期。");
         FormFields.ReadRequest(this, faults);

@@ -39,7 +39,7 @@ internal sealed class EntryImport(string code, int place, RegistryDb db, ISource
         var offered = Kind.Fields.Any(field => field.Type == EntryFieldType.Agency) ? await bodies.ListOfferedNames(ct) : [];
         return
         [
-            new(Owners.EnterpriseTitle, "已登记企业的统一社会信用代码或者全称。", Required: true, Width: 32) { Also = Owners.EnterpriseHeadings },
+            new(Owners.EnterpriseTitle, "已登记企业的统一社会信用代码或全称。", Required: true, Width: 32) { Also = Owners.EnterpriseHeadings },
             .. Kind.Fields.Select(field => new TemplateColumn(
                 TitleOf(field),
                 field.Hint ?? $"{field.Name}。",
@@ -55,9 +55,9 @@ internal sealed class EntryImport(string code, int place, RegistryDb db, ISource
                     : [field.Name],
                 Offers = field.Type == EntryFieldType.Agency ? offered : [],
             }),
-            new(Origin, "不填为本局登记。", Choices: [.. law.Now.Origins.Select(origin => origin.Name)], Width: 14),
-            new(From, "自哪一天起是这样；不清楚的留空。", Width: 12) { Also = ["有效期起"] },
-            new(Until, "到哪一天为止；仍然有效的留空。", Width: 12) { Also = ValidityHeadings },
+            new(Origin, "不填默认为本局登记。", Choices: [.. law.Now.Origins.Select(origin => origin.Name)], Width: 14),
+            new(From, "起始日期；不详可留空。", Width: 12) { Also = ["有效期起"] },
+            new(Until, "截止日期；仍然有效的留空。", Width: 12) { Also = ValidityHeadings },
             new(Note, "其他说明。", Width: 24) { Also = ["说明", "备注说明"] },
         ];
     }
@@ -80,7 +80,7 @@ internal sealed class EntryImport(string code, int place, RegistryDb db, ISource
             var cells = new Cells(columns, row);
             var owner = owners.FindEnterprise(cells);
             var from = cells.Day(From) ?? cells.StartOfTerm(titles.GetValueOrDefault(ValidTo, Until)) ?? cells.StartOfTerm(Until);
-            cells.ReportFilled(From, from, "没有填写，取有效期的第一天。");
+            cells.ReportFilled(From, from, "未填写，取有效期的第一天。");
             var form = new EntryForm(
                 code,
                 kind.Fields.ToDictionary(field => field.Code, field => ReadAnswer(cells, field, from)),
@@ -111,7 +111,7 @@ internal sealed class EntryImport(string code, int place, RegistryDb db, ISource
             if (!storedEntries.TryGetValue(KeyOf(entry), out var registered))
                 return cells.ToCheckedRow(titles, () => AddEntry(entry, kind));
             if (!changes)
-                cells.MarkKnown(nameTitle, $"“{owner.Name}”已有{kind.Name}“{entry.Name}”；要按文件更改，请勾选“更改已登记的内容”。");
+                cells.MarkKnown(nameTitle, $"“{owner.Name}”已有{kind.Name}“{entry.Name}”；如需按文件更改，请勾选“更改已登记的内容”。");
             return cells.ToCheckedRow(titles, () => UpdateEntry(registered.Id, kind, form, answers, ct)) with
             {
                 Changes = [.. ListAnswerChanges(registered, answers, kind, columns), .. ListDateChanges(registered, form, columns)],

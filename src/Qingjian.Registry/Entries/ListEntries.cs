@@ -45,7 +45,7 @@ internal static class ListEntries
         ["enterpriseName"] = new("企业", r => r.EnterpriseName, 34),
         ["divisionName"] = new("区划", r => r.DivisionName, 18),
         ["kindName"] = new("种类", r => r.KindName, 16),
-        ["name"] = new("名称或者编号", r => r.Name, 26),
+        ["name"] = new("名称或编号", r => r.Name, 26),
         ["summary"] = new("内容", r => r.Summary, 50),
         ["origin"] = new("来源", r => r.Origin, 14),
         ["from"] = new("起始日期", r => r.From, 12),

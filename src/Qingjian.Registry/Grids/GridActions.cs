@@ -41,8 +41,8 @@ internal static class GridActions
         [FormField("网格长", Picker = Picker.Person, MaxLength = 50)] string Keeper,
         [FormField("电话", Optional = true, Phone = true)] string? Phone,
         [FormField("网格员", Picker = Picker.People, Optional = true, MaxLength = 500)] string? Workers,
-        [FormField("几天巡查一次", Min = 1, Max = 365, Code = "grid-days")] int EveryDays = 7,
-        [FormField("上级网格", Optional = true, Example = "不选就按区划归属")] string? ParentId = null,
+        [FormField("巡查间隔（天）", Min = 1, Max = 365, Code = "grid-days")] int EveryDays = 7,
+        [FormField("上级网格", Optional = true, Example = "不选则按区划归属")] string? ParentId = null,
         long Version = 0
     ) : IRequest;
 
@@ -204,7 +204,7 @@ internal static class GridActions
                 || !form.Division.StartsWith(DivisionScope.Prefix(parentGrid.Division), StringComparison.Ordinal)
             )
         )
-            return Refusal.OfField("grid-parent", "parentId", "上级网格应为包含本网格的市级或者县级网格。");
+            return Refusal.OfField("grid-parent", "parentId", "上级网格应为包含本网格的市级或县级网格。");
         return await db.Grids.AnyAsync(g => g.Name == form.Name.Trim() && g.Division == form.Division && g.Id != ownId, ct)
             ? Refusal.OfField("grid-double", "name", $"“{form.Name.Trim()}”已经划定。")
             : null;

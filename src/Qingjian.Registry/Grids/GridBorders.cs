@@ -43,7 +43,7 @@ internal static class GridBorders
             || !double.TryParse(east, NumberStyles.Float, CultureInfo.InvariantCulture, out var longitude)
             || !double.TryParse(north, NumberStyles.Float, CultureInfo.InvariantCulture, out var latitude)
         )
-            return Refusal.OfField("grid-place", "place", "请给出经度和纬度，中间用逗号隔开。");
+            return Refusal.OfField("grid-place", "place", "请填写经度和纬度，中间用逗号隔开。");
         var found = (await LoadAll(db, ct)).Select(border => (Border: border, Area: new Area(border.Rings)));
         return found
             .Where(each => each.Area.Contains(new Coordinates(longitude, latitude)))
@@ -86,7 +86,7 @@ internal static class GridBorders
 
     private static (List<double[][]> Rings, string? Fault) ReadRings(Form form)
     {
-        const string unreadable = "这不是GeoJSON的面。请导出Polygon或者MultiPolygon，坐标为先经度后纬度的十进制度。";
+        const string unreadable = "该图形不是GeoJSON的面。请导出Polygon或MultiPolygon，坐标为先经度后纬度的十进制度。";
         if (!ShapeReader.Read(form.Shape).Try(out var layer, out var why))
             return ([], why.Code == "shape-unreadable" ? unreadable : why.Message);
         if (layer.Shapes.Any(shape => shape.Geometry is null))

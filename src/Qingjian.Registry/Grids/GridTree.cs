@@ -74,9 +74,9 @@ internal static class GridTree
     )
     {
         if (await db.Grids.AnyAsync(g => g.ParentId == grid.Id, ct))
-            return Refusal.Of("grid-parts", "这个网格还有下级网格，请先修改它们的上级网格。");
+            return Refusal.Of("grid-parts", "该网格还有下级网格，请先修改其上级网格。");
         if (await db.Patrols.AnyAsync(p => p.GridId == grid.Id, ct))
-            return Refusal.Of("grid-walked", "这个网格已有巡查记录，不能删除；名称、人员和边界可以修改。");
+            return Refusal.Of("grid-walked", "该网格已有巡查记录，不能删除；名称、人员和边界可以修改。");
         db.RemoveRange(await db.GridBorders.Where(b => b.Id == grid.Id).ToListAsync(ct));
         db.Remove(grid);
         await db.Commit(new AuditRecord("grid.remove", "grid", grid.Id, $"删除网格{grid.Name}") { Reason = request.Reason.Trim() }, ct);

@@ -8,13 +8,13 @@ internal static class PatrolActions
     internal sealed record Walk(
         [FormField("巡查时间")] DateTimeOffset At,
         [FormField("用时（分钟）")] int Minutes,
-        [FormField("巡查情况", MaxLength = 1000, Hint = "走了哪些地方，看到什么；发现的问题登记后逐个上报")] string Seen,
+        [FormField("巡查情况", MaxLength = 1000, Hint = "巡查地点和巡查情况；发现的问题登记后逐个上报")] string Seen,
         int Problems = 0,
         [FormField("照片", Optional = true)] IReadOnlyList<string>? FileIds = null
     );
 
     internal sealed record Ending(
-        [FormField("巡查情况", MaxLength = 1000, Hint = "走了哪些地方，看到什么；发现的问题已经上报的不用重复")] string Seen,
+        [FormField("巡查情况", MaxLength = 1000, Hint = "巡查地点和巡查情况；发现的问题已经上报的无需重复")] string Seen,
         [FormField("照片", Optional = true)] IReadOnlyList<string>? FileIds = null
     );
 
@@ -56,7 +56,7 @@ internal static class PatrolActions
         if (FormFields.Validate(walk) is { } fault)
             return fault;
         if (walk.At > db.Now)
-            return Refusal.OfField("patrol-time", "at", "巡查时间不能晚于现在。");
+            return Refusal.OfField("patrol-time", "at", "巡查时间不能晚于当前时间。");
         if (walk.Minutes is < 1 or > Patrol.MaxMinutes)
             return Refusal.OfField("patrol-minutes", "minutes", $"用时应为1至{Patrol.MaxMinutes}分钟。");
         if (walk.Problems < 0)
@@ -87,7 +87,7 @@ internal static class PatrolActions
         if (await db.Grids.AsNoTracking().SingleOrDefaultAsync(g => g.Id == id, ct) is not { } grid)
             return Refusal.NotFound;
         if (await QueryOwnUnderWay(db).AnyAsync(p => p.GridId == id, ct))
-            return Refusal.Of("patrol-under-way", $"您正在巡查{grid.Name}，请先结束那一次。");
+            return Refusal.Of("patrol-under-way", $"您正在巡查{grid.Name}，请先结束该次巡查。");
         var patrol = new Patrol
         {
             Id = NewId.Make(),
@@ -114,9 +114,9 @@ internal static class PatrolActions
     private static async Task<Outcome<Saved>> End([ById<RegistryDb>] Patrol patrol, Ending ending, RegistryDb db, FileStore files, CancellationToken ct)
     {
         if (patrol.Minutes > 0)
-            return Refusal.Of("patrol-over", "这次巡查已经结束。");
+            return Refusal.Of("patrol-over", "本次巡查已经结束。");
         if (!db.Caller.Is(patrol.ById))
-            return Refusal.Of("patrol-other", $"这次巡查由{patrol.By}开始，请由本人结束。");
+            return Refusal.Of("patrol-other", $"本次巡查由{patrol.By}开始，请由本人结束。");
         if (FormFields.Validate(ending) is { } fault)
             return fault;
         if (await CheckPhotos(ending.FileIds, files, ct) is { } photoRefusal)
@@ -130,6 +130,6 @@ internal static class PatrolActions
 
     private static async Task<Refusal?> CheckPhotos(IReadOnlyList<string>? photos, FileStore files, CancellationToken ct) =>
         photos is { Count: > 0 } && (await files.Find(photos, ct)).Count < photos.Distinct().Count()
-            ? Refusal.OfField("file-unknown", "fileIds", "有照片没有上传完，请重新上传。")
+            ? Refusal.OfField("file-unknown", "fileIds", "部分照片未上传完成，请重新上传。")
             : null;
 }

@@ -48,11 +48,11 @@ internal static class ChooseHome
     public static async Task<Refusal?> Handle(Request request, RegistryDb db, IHomeBureau home, Divisions divisions, LiveSignals live, CancellationToken ct)
     {
         if (divisions.Find(request.Division) is not { } division || !division.CanBeHome())
-            return Refusal.OfField("home-unknown", "division", "请输入省、市或者县区的名称，再从列出的区划中选一个。");
+            return Refusal.OfField("home-unknown", "division", "请输入省、市或区县的名称，再从列出的区划中选择。");
         // Whoever administers one county does not decide for the whole city.
         foreach (var code in new[] { await home.Division(ct), division.Code })
             if (code is not null && !DivisionPaths.Contains(db.Caller.DivisionCode, code))
-                return Refusal.OfField("home-beyond", "division", $"{divisions.NameOf(code)}超出了您的管辖范围，请由管辖范围更大的安全管理员来改。");
+                return Refusal.OfField("home-beyond", "division", $"{divisions.NameOf(code)}超出了您的管辖范围，请由管辖范围更大的安全管理员修改。");
         var choice = await db.Set<HomeChoice>().SingleOrDefaultAsync(ct);
         if (choice is null)
             db.Add(choice = new HomeChoice { Code = division.Code });

@@ -16,7 +16,7 @@ internal static class HomeModule
         services
             .AddOptions<BorderServiceOptions>()
             .BindChecked("Map:Borders")
-            .Validate(options => Networks.AreReadable(options.Networks), "Map:Borders:Networks 应为地址或者网段，用逗号隔开。")
+            .Validate(options => Networks.AreReadable(options.Networks), "Map:Borders:Networks 应为地址或网段，用逗号隔开。")
             .ValidateOnStart();
         services.AddScoped<IHomeBureau, HomeQuestions>().AddScoped<IInstallationArea, HomeQuestions>();
         services.AddScoped<IOpeningSource, PlaceOpening>().AddScoped<TiandituBorders>();

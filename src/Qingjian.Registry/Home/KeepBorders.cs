@@ -29,7 +29,7 @@ internal static class KeepBorders
         if (await home.Division(ct) is not { } homeCode)
             return ChooseHome.NotChosen;
         if (request.Pieces.Count is 0 or > PreviewBorders.MaxShapes)
-            return Refuse($"请给1至{PreviewBorders.MaxShapes}个图形选定对应的区域。");
+            return Refuse($"请为1至{PreviewBorders.MaxShapes}个图形选定对应的区域。");
         await ownPlaces.Refresh(ct);
         var allowedDivisions = divisions
             .ListSubtree(homeCode)
@@ -39,16 +39,16 @@ internal static class KeepBorders
         foreach (var pieces in request.Pieces.GroupBy(piece => piece?.Division ?? ""))
         {
             if (!allowedDivisions.TryGetValue(pieces.Key, out var division))
-                return Refuse($"{divisions.NameOf(pieces.Key)}不在本系统的行政区划或者您的管辖范围内，请另选区域，或者不导入它。");
+                return Refuse($"{divisions.NameOf(pieces.Key)}不在本系统的行政区划或您的管辖范围内，请另选区域，或不导入该图形。");
             if (!pieces.All(piece => Outline.IsClosed(piece.Polygons)))
-                return Refuse($"{division.Name}的边界没有封闭，请重新选择文件。");
+                return Refuse($"{division.Name}的边界未闭合，请重新选择文件。");
             var areas = pieces.Select(piece => Outline.Of(piece.Polygons)).ToList();
             if (areas.Select(Outline.CheckInChina).OfType<string>().FirstOrDefault() is { } abroadFault)
                 return Refuse($"{division.Name}的{abroadFault}");
             var whole = OverlayNGRobust.Union(areas.ConvertAll<Geometry>(area => Outline.Simplify(area, Outline.MaxCorners)));
             whole = Outline.Simplify(whole, Outline.MaxCorners);
             if (whole.IsEmpty || whole.NumPoints > Outline.MaxCorners)
-                return Refuse($"{division.Name}的边界围不成面，或者超过{Outline.MaxCorners}个点，请先简化再导入。");
+                return Refuse($"{division.Name}的边界无法围成面，或超过{Outline.MaxCorners}个点，请先简化再导入。");
             newBorders.Add(
                 new()
                 {

@@ -11,13 +11,7 @@ internal static class KeepZones
     internal sealed record Request(
         [FormField("名称", MaxLength = 30)] string Name,
         [FormField("所在的市", Optional = true)] string? Parent = null,
-        [FormField(
-            "区划代码",
-            Optional = true,
-            MaxLength = 9,
-            Code = "zone-code",
-            Hint = "上级给它编过代码的请填写；没有的留空，由系统编一个。代码以后不能改。"
-        )]
+        [FormField("区划代码", Optional = true, MaxLength = 9, Code = "zone-code", Hint = "如上级已编代码，请填写；否则留空，由系统编码。代码确定后不能修改。")]
             string? Code = null
     );
 
@@ -47,7 +41,7 @@ internal static class KeepZones
             || !DivisionPaths.Contains(homeCode, parent.Code)
             || !DivisionPaths.Contains(db.Caller.DivisionCode, parent.Code)
         )
-            return Refusal.OfField("zone-parent", "parent", "请选择开发区所在的市或者县区，它应在您的管辖范围内。");
+            return Refusal.OfField("zone-parent", "parent", "请选择开发区所在的市或区县，须在您的管辖范围内。");
         var name = UserInput.Line(request.Name);
         if (CheckNameFree(name, parent.Code, self: null, divisions) is { } nameRefusal)
             return nameRefusal;
@@ -101,7 +95,7 @@ internal static class KeepZones
             (await signIn.Posts.CountAsync(p => p.Division.StartsWith(code) && (p.Until == null || p.Until >= today), ct), "个岗位"),
         ];
         if (string.Join('、', usages.Where(each => each.Count > 0).Select(each => $"{each.Count}{each.Word}")) is { Length: > 0 } usageText)
-            return Refusal.Of("zone-in-use", $"{zone.Name}还有{usageText}。请先把它们改到别的区划，再删除。");
+            return Refusal.Of("zone-in-use", $"{zone.Name}还有{usageText}。请先将其调整到其他区划，再删除。");
         zone.RemovedAt = db.Now;
         db.RemoveRange(await db.Set<DivisionBorder>().Where(border => border.Code == code).ToListAsync(ct));
         await db.Commit(new AuditRecord("development-zone.remove", "division", code, $"删除开发区{zone.Name}"), ct);
@@ -117,7 +111,7 @@ internal static class KeepZones
     // Sheets name divisions in words, so no two of one parent may be called the same.
     private static Refusal? CheckNameFree(string name, string parent, string? self, IDivisions divisions) =>
         divisions.ListChildren(parent).Append(divisions.Find(parent)!).Any(one => one.Code != self && UserInput.NameKey(one.Name) == UserInput.NameKey(name))
-            ? Refusal.OfField("zone-name", "name", $"已经有“{name}”了，不用再添加；确是另一处的，请换一个名称。")
+            ? Refusal.OfField("zone-name", "name", $"已有“{name}”，无需再添加；如确为另一处，请更换名称。")
             : null;
 
     private static Outcome<string> ChooseCode(Division parent, string requestedCode, IDivisions divisions)
@@ -131,6 +125,6 @@ internal static class KeepZones
             .Where(code => divisions.Find(code) is null);
         if (freeCodes.FirstOrDefault(code => requestedCode.Length == 0 || code == requestedCode) is { } found)
             return found;
-        return Refusal.OfField("zone-code", "code", $"代码应为{start}开头、还没有用过的{start.Length + digits}位数字。没有这样的代码请留空，由系统编一个。");
+        return Refusal.OfField("zone-code", "code", $"代码应为{start}开头、尚未使用的{start.Length + digits}位数字。如无代码，请留空，由系统编码。");
     }
 }

@@ -35,7 +35,7 @@ internal static class PreviewBorders
         if (await home.Division(ct) is not { } homeCode)
             return ChooseHome.NotChosen;
         if (!Enum.TryParse<Datum>(datum ?? nameof(Datum.Unknown), ignoreCase: true, out var chosenDatum) || !Enum.IsDefined(chosenDatum))
-            return Refusal.OfField("border-datum", "datum", "请从列出的坐标系中选一个。");
+            return Refusal.OfField("border-datum", "datum", "请从列出的坐标系中选择。");
         var bytes = new byte[file.Length];
         await using (var content = file.OpenReadStream())
             await content.ReadExactlyAsync(bytes, ct);
@@ -58,11 +58,11 @@ internal static class PreviewBorders
         var missingNames = string.Join('、', wanted.Where((_, at) => shapes[at].Geometry is null).Select(one => one.Name));
         var layer = new ShapeLayer(shapes.FindAll(shape => shape.Geometry is not null), "CGCS2000经纬度", DatumIsKnown: true);
         return layer.Shapes.Count == 0
-            ? Refusal.Of("tianditu-empty", $"天地图没有给出{missingNames}的边界，请改用边界文件。")
+            ? Refusal.Of("tianditu-empty", $"天地图未返回{missingNames}的边界，请改用边界文件。")
             : await BuildPreview(
                 layer,
                 Datum.Cgcs2000,
-                missingNames.Length > 0 ? [$"天地图没有给出{missingNames}的边界，可以另用文件导入。"] : [],
+                missingNames.Length > 0 ? [$"天地图未返回{missingNames}的边界，可以另用文件导入。"] : [],
                 homeCode,
                 db,
                 divisions,
@@ -82,9 +82,9 @@ internal static class PreviewBorders
     {
         var shapes = layer.Shapes.Where(shape => shape.Geometry?.Dimension == Dimension.Surface).ToList();
         if (shapes.Count == 0)
-            return Refusal.Of("border-no-area", "文件里没有面，只有点或者线，或者图形已损坏。请导出行政区的面图层。");
+            return Refusal.Of("border-no-area", "文件中没有面，只有点或线，或图形已损坏。请导出行政区的面图层。");
         if (layer.Shapes.Count - shapes.Count is > 0 and var others)
-            notes.Add($"另有{others}个图形不是面或者已损坏，没有列出。");
+            notes.Add($"另有{others}个图形不是面或已损坏，未列出。");
         var all = shapes
             .Zip(new MatchShapes(divisions.ListSubtree(homeCode)).MatchAll(shapes), (shape, division) => (Shape: shape, Division: division))
             .ToList();
@@ -92,8 +92,8 @@ internal static class PreviewBorders
         {
             var unmatchedCount = all.RemoveAll(one => one.Division is null);
             if (all.Count is 0 or > MaxShapes)
-                return Refusal.Of("border-too-many", $"文件里有{shapes.Count}个面，一次最多{MaxShapes}个。请只导出{divisions.NameOf(homeCode)}的县区这一级。");
-            notes.Add($"另有{unmatchedCount}个面对不上{divisions.NameOf(homeCode)}的区划，没有列出。");
+                return Refusal.Of("border-too-many", $"文件中有{shapes.Count}个面，一次最多{MaxShapes}个。请只导出{divisions.NameOf(homeCode)}的区县一级。");
+            notes.Add($"另有{unmatchedCount}个面无法对应{divisions.NameOf(homeCode)}的区划，未列出。");
         }
 
         List<Found> found = [];
@@ -104,14 +104,14 @@ internal static class PreviewBorders
             name = string.Concat(name.EnumerateRunes().Take(30));
             var area = Outline.Of(shape.Geometry, layer.DatumIsKnown ? Datum.Cgcs2000 : datum);
             if (Outline.CheckInChina(area) is { } abroad)
-                return Refusal.Of("border-abroad", $"“{name}”的{abroad}投影坐标请核对 .prj 里的带号和中央经线。");
+                return Refusal.Of("border-abroad", $"“{name}”的{abroad}投影坐标请核对 .prj 中的带号和中央经线。");
             if (Outline.ToPolygons(Outline.Simplify(area, Math.Clamp(MaxTotalCorners / all.Count, 400, 4_000))) is { Count: > 0 } polygons)
                 found.Add(new(name, division?.Code, polygons));
             else
-                notes.Add($"“{name}”围不成一个面，没有列出。");
+                notes.Add($"“{name}”无法围成一个面，未列出。");
         }
         if (found.Count == 0)
-            return Refusal.Of("border-no-area", "文件里的图形围不成面。请重新导出行政区的面图层。");
+            return Refusal.Of("border-no-area", "文件中的图形无法围成面。请重新导出行政区的面图层。");
         if (await CheckSourcesInside(found, db, ct) is { } warning)
             notes.Add(warning);
         return new Preview(found, layer.System, !layer.DatumIsKnown && datum == Datum.Unknown, notes);
@@ -129,6 +129,6 @@ internal static class PreviewBorders
             .Take(500)
             .ToListAsync(ct);
         var outside = places.Count(at => !areas.Exists(area => area.Contains(new(at.Longitude!.Value, at.Latitude!.Value))));
-        return outside * 2 > places.Count ? $"抽查这些区域已登记的{places.Count}家污染源，有{outside}家在边界之外。请核对文件和它的坐标系。" : null;
+        return outside * 2 > places.Count ? $"抽查这些区域已登记的{places.Count}家污染源，有{outside}家在边界之外。请核对文件及其坐标系。" : null;
     }
 }

@@ -22,7 +22,7 @@ internal sealed class TiandituBorders(IOptions<MapOptions> maps, IOptions<Border
     public async Task<Outcome<List<Shape>>> Fetch(IReadOnlyList<Division> wanted, CancellationToken ct)
     {
         if (Key is not { } key)
-            return Refusal.Of("tianditu-no-key", "还没有天地图的密钥。请系统管理员先在“系统设置”的“底图”里选用天地图，填入本单位的服务端密钥。");
+            return Refusal.Of("tianditu-no-key", "尚未设置天地图密钥。请系统管理员先在“系统设置”的“底图”中选用天地图，填入本单位的服务端密钥。");
         // The address holds the key, so it is not traced and never part of a message.
         var handler = new OutboundConnection(options.Value.Networks).Guard(new() { ActivityHeadersPropagator = null }, httpsOnly: true);
         using var http = new HttpClient(new TextAnswers(handler, MaxResponseBytes)) { Timeout = options.Value.Patience };
@@ -44,7 +44,7 @@ internal sealed class TiandituBorders(IOptions<MapOptions> maps, IOptions<Border
                 "tianditu-silent",
                 fault.InnerException is RefusedAddressException refused
                     ? $"{refused.Message}。"
-                    : "天地图没有答复。请稍后再试；服务器不能访问互联网的，请改用边界文件。"
+                    : "天地图未答复。请稍后再试；如服务器不能访问互联网，请改用边界文件。"
             );
         }
         return shapes;
@@ -90,13 +90,13 @@ internal sealed class TiandituBorders(IOptions<MapOptions> maps, IOptions<Border
         {
             (_, "301012" or "301013") => Refusal.Of(
                 "tianditu-key-kind",
-                "天地图说密钥的类型不对。请在天地图控制台新建一个“服务端”应用，把它的密钥填到“系统设置”的“底图”里。"
+                "天地图提示密钥类型不正确。请在天地图控制台新建一个“服务端”应用，将其密钥填入“系统设置”的“底图”中。"
             ),
-            (429, _) => Refusal.Of("tianditu-quota", "天地图的调用次数已经用完。请明天再试，或者改用边界文件。"),
+            (429, _) => Refusal.Of("tianditu-quota", "天地图的调用次数已经用完。请明天再试，或改用边界文件。"),
             (401 or 403 or 418, _) or (_, "301001") => Refusal.Of(
                 "tianditu-key",
-                "天地图拒绝了密钥。请系统管理员核对密钥；设了白名单的，要列入本服务器的出口地址。"
+                "天地图拒绝了密钥。请系统管理员核对密钥；如设有白名单，须列入本服务器的出口地址。"
             ),
-            _ => Refusal.Of("tianditu-unreadable", "天地图的答复里读不出边界。请稍后再试，或者改用边界文件。"),
+            _ => Refusal.Of("tianditu-unreadable", "天地图的答复中未识别到边界。请稍后再试，或改用边界文件。"),
         };
 }

@@ -58,12 +58,12 @@ internal static class CorrectImport
     private static async Task<Refusal?> Replace(ImportBatch batch, List<ImportRow> rows, RegistryDb db, CancellationToken ct)
     {
         if (batch.WorkingUntil > db.Now)
-            return Refusal.Of("import-working", "这份清单正在导入，请等它完成。");
+            return Refusal.Of("import-working", "该清单正在导入，请等待其完成。");
         var parts = await db.ImportParts.Where(part => part.ImportId == batch.Id).Take(2).ToListAsync(ct);
         if (parts is not [var only])
             return parts.Count == 0
-                ? Refusal.Of("import-taken", "这份表格已经收下或者放弃了，请刷新页面。")
-                : Refusal.Of("import-too-many", $"超过{ImportPart.MaxRows}行的表格请在文件里改好，再上传。");
+                ? Refusal.Of("import-taken", "该表格已经导入或放弃，请刷新页面。")
+                : Refusal.Of("import-too-many", $"超过{ImportPart.MaxRows}行的表格请在文件中修改后重新上传。");
         // A row that was handed back as a duplicate stays one until it is changed. The meanings chosen for a row's words apply as long as those words remain.
         var mergedRows = rows.ConvertAll(row =>
             only.Rows.FirstOrDefault(oldRow => (oldRow.Number, oldRow.Sheet) == (row.Number, row.Sheet) && oldRow.Cells.SequenceEqual(row.Cells))
@@ -82,13 +82,13 @@ internal static class CorrectImport
     private static Refusal? Validate(Request request, int width)
     {
         if (request is { BatchId: null, Rows.Count: 0 })
-            return Refusal.Of("import-empty", "表格里还没有内容，请先加一行。");
+            return Refusal.Of("import-empty", "表格中尚无内容，请先添加一行。");
         if (request.Rows.Count > ImportPart.MaxRows)
             return Refusal.Of("import-too-many", $"在页面上最多填写{ImportPart.MaxRows}行，请先导入已有的行。");
         if (request.Rows.Any(row => row?.Cells.Count != width || row.Cells.Contains(null!) || row.Sheet?.Length > LongestCell))
-            return Refusal.OfField("import-rows", "rows", $"每一行应有{width}格，请刷新页面后再改。");
+            return Refusal.OfField("import-rows", "rows", $"每一行应有{width}格，请刷新页面后重试。");
         return request.Rows.FirstOrDefault(row => row.Cells.Any(cell => cell.Length > LongestCell)) is { } overlongRow
-            ? Refusal.Of("import-cell", $"第{overlongRow.Number}行有一格超过{LongestCell}个字，请删去这一行或者改短。")
+            ? Refusal.Of("import-cell", $"第{overlongRow.Number}行有单元格超过{LongestCell}个字，请删除该行或缩短内容。")
             : null;
     }
 }

@@ -48,13 +48,13 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
 
     public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
-            new("企业名称", "营业执照上的全称；一个单位有几个厂区的，每个厂区一行，名称写到厂区。", Required: true, Example: "演示水泥有限公司", Width: 32)
+            new("企业名称", "营业执照上的全称；一个单位有多个厂区的，每个厂区一行，名称中注明厂区。", Required: true, Example: "演示水泥有限公司", Width: 32)
             {
                 Also = ["单位名称", "污染源名称", "排污单位", "排污单位名称", "企业全称", "厂名", "公司名称", "单位", "name"],
             },
             new(
                 "统一社会信用代码",
-                "18位，按GB 32100校验；同一单位的各厂区相同。不填的取排污许可证编号的前18位，或者列入待补全。",
+                "18位，按GB 32100校验；同一单位的各厂区相同。不填时取排污许可证编号的前18位，或列入待补全。",
                 Example: "91130200699229617X",
                 Width: 22
             )
@@ -68,7 +68,7 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
             },
             new(
                 "区划代码",
-                "县级6位或者乡镇9位代码，可从列表中选；不填或者只写到市的，按坐标或者地址确定县（市、区）。",
+                "县级6位或乡镇9位代码，可从列表中选；不填或仅填到市的，按坐标或地址确定县（市、区）。",
                 Choices: ListPlaceChoices(),
                 Example: "611002 商州区",
                 Width: 20
@@ -102,7 +102,7 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
             },
             new(
                 "行业代码",
-                "GB/T 4754-2017的4位小类，可从列表中选；也可以写汽修、砖瓦等平常的叫法，上传后每种选定一次，或者先空着。",
+                "GB/T 4754-2017的4位小类，可从列表中选；也可以写汽修、砖瓦等通俗名称，上传后逐一选定，也可暂时留空。",
                 Choices: [.. divisions.Industries.All.Where(i => i.Level == "小类").Select(i => $"{i.Code} {i.Name}")],
                 Example: "3011 水泥制造",
                 Width: 24
@@ -113,26 +113,26 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
             new("地址", "生产经营场所地址。", Width: 32) { Also = ["生产经营场所地址", "单位地址", "详细地址", "企业地址"] },
             new("法定代表人", "营业执照上的法定代表人。", Width: 12) { Also = ["法人", "法人代表", "负责人"] },
             new("联系人", "企业环保联系人。", Width: 12) { Also = ["环保联系人", "环保负责人"] },
-            new("联系电话", "手机号或者带区号的座机号；按文本填写。", Example: "13900000000", Width: 16) { Also = ["电话", "手机", "联系方式", "手机号"] },
+            new("联系电话", "手机号或带区号的座机号；按文本填写。", Example: "13900000000", Width: 16) { Also = ["电话", "手机", "联系方式", "手机号"] },
             new("经度", "十进制度，如109.93865。", Example: "109.93865", Width: 12) { Also = ["中心经度", "lng", "lon", "longitude"] },
             new("纬度", "十进制度，如33.87036。", Example: "33.87036", Width: 12) { Also = ["中心纬度", "lat", "latitude"] },
             new(
                 "坐标系",
-                "坐标的来源坐标系；GCJ-02（高德、腾讯）和BD-09（百度）会换算为CGCS2000。不填按CGCS2000。",
+                "坐标的来源坐标系；GCJ-02（高德、腾讯）和BD-09（百度）会换算为CGCS2000。不填时按CGCS2000。",
                 Choices: Cells.Words(SourceWords.Datums),
                 Width: 12
             ),
             new("坐标已核实", "坐标在区划边界之外但确认无误时填“是”。", Choices: Cells.YesNo, Width: 12),
-            new("状态", "在产、停产或者关闭；不填为在产。", Choices: Cells.Words(SourceWords.States), Width: 10),
+            new("状态", "在产、停产或关闭；不填默认为在产。", Choices: Cells.Words(SourceWords.States), Width: 10),
             new("标签", "用顿号隔开，如“重点排污单位、水泥”；已有的标签保留。", Width: 20) { Also = ["重点单位类别", "重点排污单位类别", "名录类别"] },
-            new(KindTitle, "不填为企业事业单位。", Choices: Cells.Words(Kinds), Width: 16),
+            new(KindTitle, "不填默认为企业事业单位。", Choices: Cells.Words(Kinds), Width: 16),
             new("备注", "其他说明。", Width: 24) { Also = ["说明", "备注说明"] },
-            new(LegalNameTitle, "企业名称写的是厂区时填写；文书以它为当事人。", Width: 32) { Also = ["法人单位名称", "所属单位", "所属法人单位"] },
-            new(TownshipTitle, "乡镇或者街道的名称；区划表里没有的（如园区）存为标签。", Width: 14)
+            new(LegalNameTitle, "企业名称为厂区名称时填写；文书以其为当事人。", Width: 32) { Also = ["法人单位名称", "所属单位", "所属法人单位"] },
+            new(TownshipTitle, "乡镇或街道的名称；区划表中没有的（如园区）存为标签。", Width: 14)
             {
                 Also = ["所在乡镇", "所属乡镇", "乡镇街道", "乡镇（街道）", "镇街", "街道"],
             },
-            new(PermitClassTitle, "重点管理、简化管理或者登记管理，存为标签。", Width: 18) { Also = ["许可管理类别", "排污许可类别", "许可类别", "管理类别"] },
+            new(PermitClassTitle, "重点管理、简化管理或登记管理，存为标签。", Width: 18) { Also = ["许可管理类别", "排污许可类别", "许可类别", "管理类别"] },
         ]);
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
@@ -185,14 +185,14 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
                     column,
                     form.CreditCode is null
                         ? $"与{duplicatePlace}的企业名称重复。"
-                        : $"与{duplicatePlace}的信用代码重复，排污许可证和地点也看不出不同。{SisterPlants.AnotherPlantHint}"
+                        : $"与{duplicatePlace}的信用代码重复，排污许可证和地点也无法区分。{SisterPlants.AnotherPlantHint}"
                 );
                 return form;
             }
             if (registered is null && same?.CreditCode is not null && form.CreditCode is not null)
                 cells.MarkKnown(
                     column,
-                    $"{key}已经登记为“{same.Name}”，导入不会覆盖已有企业；要按文件更改，请勾选“更改已登记的内容”。{SisterPlants.AnotherPlantHint}"
+                    $"{key}已经登记为“{same.Name}”，导入不会覆盖已有企业；如需按文件更改，请勾选“更改已登记的内容”。{SisterPlants.AnotherPlantHint}"
                 );
             else if (registered is null && form.CreditCode is null && known.HasName(form.Name))
                 cells.MarkKnown(column, $"“{form.Name}”已经登记。");
@@ -201,7 +201,7 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
             else
             {
                 if (registered is null && same is not null)
-                    cells.Note(column, $"已有一份没有代码的“{same.Name}”；是同一家的，请勾选“更改已登记的内容”，否则会另建档案。");
+                    cells.Note(column, $"已有一份没有代码的“{same.Name}”；如为同一企业，请勾选“更改已登记的内容”，否则会另建档案。");
                 var joins = registered?.CreditCode != form.CreditCode;
                 if (joins && before.Count > 0)
                     cells.Note(column, $"与{before[0].Place}的信用代码相同，作为同一单位的另一个厂区登记。");
@@ -227,7 +227,7 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
             return form;
         if (!suggested.TryGetValue(word, out var options))
             suggested[word] = options = [.. divisions.Industries.SuggestIndustries(word, MaxSuggested).Select(each => $"{each.Code} {each.Name}"), LeaveOpen];
-        var chosen = cells.AskMeaning("行业代码", word, options, "不是国民经济行业分类里的名称；先空着的，原词存为标签。");
+        var chosen = cells.AskMeaning("行业代码", word, options, "不是国民经济行业分类中的名称；暂时留空的，原名称存为标签。");
         if (chosen == LeaveOpen)
             extraTags.Add(word);
         return form with { Industry = chosen is null or LeaveOpen ? "" : chosen };
@@ -247,7 +247,7 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
             cells.ReportMatch(TownshipTitle, only.Name);
             return only.Code;
         }
-        cells.Note(TownshipTitle, "区划表里定不下这个乡镇，已存为标签。");
+        cells.Note(TownshipTitle, "区划表中无法确定该乡镇，已存为标签。");
         extraTags.Add(name);
         return null;
 

@@ -309,7 +309,7 @@ internal static class Headings
             is { } duplicates
             ? Refusal.Of(
                 "import-columns",
-                $"第{head.Number}行的列重复了：{duplicates.Key.Column}（{string.Join('、', duplicates.Select(h => h.Place))}）。请删去或者不读多余的列。"
+                $"第{head.Number}行的列重复：{duplicates.Key.Column}（{string.Join('、', duplicates.Select(h => h.Place))}）。请删除多余的列，或设为不读取。"
             )
             : null;
 

@@ -40,7 +40,7 @@ internal sealed class ImportBatch : IDivisionScoped, IVersioned
     public static Task Release(string id, RegistryDb db) =>
         db.Imports.Where(b => b.Id == id).ExecuteUpdateAsync(set => set.SetProperty(b => b.WorkingUntil, (DateTimeOffset?)null), CancellationToken.None);
 
-    public static Refusal Busy { get; } = Refusal.Of("import-working", "这份清单正在导入或者撤销，请等它完成。");
+    public static Refusal Busy { get; } = Refusal.Of("import-working", "该清单正在导入或撤销，请等待其完成。");
 
     /// <summary>A batch is found only by whoever uploaded it.</summary>
     public static Task<ImportBatch?> FindOwn(string id, RegistryDb db, CancellationToken ct)

@@ -110,7 +110,7 @@ internal static class ImportColumns
             return why;
         var reader = await ImportSheets.Create(importKind, columns, db, sources, ct);
         if (!(await reader.Choose(tables, file.FileName, new(sheet, head))).Try(out var sheets, out _))
-            return Refusal.Of("import-columns", $"前{FirstRows}行里没有像表头的行，请核对文件。");
+            return Refusal.Of("import-columns", $"前{FirstRows}行中未识别到表头，请核对文件。");
         var (first, export) = (sheets.First, importKind is IExportKind);
         var headings = first.Headings;
         var fits = ImportTable.ListMissingColumns(first, columns, export || first.IsConfirmed ? first.Facts : new Dictionary<string, string>()).Count == 0;
@@ -179,7 +179,7 @@ internal static class ImportColumns
                 if (!one.Content.Try(out var bytes, out var why) || !SheetReader.ReadAll(new MemoryStream(bytes)).Try(out var tables, out why))
                     return files.Count == 1 && one.Name == file.FileName ? why : Refusal.Of(why.Code, $"“{SentName.Sanitise(one.Name)}”：{why.Message}");
                 if (read.Count > 0 && (rows += tables.Sum(table => table.Rows.Count)) > SheetReader.MaxRows)
-                    return Refusal.Of("import-too-many", $"这些文件合起来超过{SheetReader.MaxRows}行，请分几次上传。");
+                    return Refusal.Of("import-too-many", $"这些文件合计超过{SheetReader.MaxRows}行，请分批上传。");
                 read.Add((SentName.Sanitise(one.Name), tables));
             }
         }

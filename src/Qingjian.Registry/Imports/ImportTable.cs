@@ -11,7 +11,7 @@ internal sealed partial record ImportTable(IReadOnlyList<ImportRow> Rows, IReadO
     public static Refusal RefuseNoHeadings(IReadOnlyList<TemplateColumn> columns) =>
         Refusal.Of(
             "import-columns",
-            $"没有找到表头：前10行里没有“{columns[0].Title}”等列名。请指定各列对应模板的哪一列，或者下载模板填写。日期或者钟点横着排的表，请先用“选择性粘贴 › 转置”改成每个时间一行。"
+            $"未找到表头：前10行中没有“{columns[0].Title}”等列名。请指定各列对应的模板列，或下载模板填写。日期或时间横向排列的表，请先用“选择性粘贴 › 转置”改成每个时间一行。"
         );
 
     /// <summary>Whether a heading names a converted value, a flag, a unit, a kind of plate or a term. Without such a column a row may mean something
@@ -48,7 +48,7 @@ internal sealed partial record ImportTable(IReadOnlyList<ImportRow> Rows, IReadO
     )
     {
         if (given.Keys.FirstOrDefault(title => columns.All(c => c.Title != title)) is { } unknownTitle)
-            return Refusal.OfField("import-given", "given", $"模板没有“{unknownTitle}”这一列，请重新选择统一填写的列。");
+            return Refusal.OfField("import-given", "given", $"模板没有“{unknownTitle}”列，请重新选择统一填写的列。");
         var (rows, hidden) = (new List<ImportRow>(), 0);
         var unreadNotes = sheets.Unread.Select(name => $"工作表“{name}”").ToList();
         foreach (var sheet in sheets.Read)
@@ -77,8 +77,8 @@ internal sealed partial record ImportTable(IReadOnlyList<ImportRow> Rows, IReadO
         if (rows.Count == 0)
             return Refusal.Of(
                 "import-empty",
-                hidden > 0 ? "表头下面的行在文件中都是隐藏的，请取消隐藏或者清除筛选后再上传。"
-                    : unreadNotes.Count > 0 ? $"表头下面没有数据行，请核对各列的读法，或者填写后再上传。未读取：{string.Join('、', unreadNotes.Take(5))}。"
+                hidden > 0 ? "表头下面的行在文件中都是隐藏的，请取消隐藏或清除筛选后再上传。"
+                    : unreadNotes.Count > 0 ? $"表头下面没有数据行，请核对各列的读法，或填写后再上传。未读取：{string.Join('、', unreadNotes.Take(5))}。"
                     : "表头下面没有数据行，请填写后再上传。"
             );
         if (rows.Count > SheetReader.MaxRows)
@@ -100,7 +100,7 @@ internal sealed partial record ImportTable(IReadOnlyList<ImportRow> Rows, IReadO
             $"第{sheet.Head.Number}行的表头缺少必填列：{string.Join('、', missing)}。"
                 + (
                     unknown.Count > 0
-                        ? $"不认识的列：{string.Join('、', unknown)}；请指定它们对应模板的哪一列，或者按模板的列名填写。"
+                        ? $"无法识别的列：{string.Join('、', unknown)}；请指定对应的模板列，或按模板的列名填写。"
                         : "请下载模板，按模板的列名填写。"
                 )
         );
@@ -143,7 +143,7 @@ internal sealed partial record ImportTable(IReadOnlyList<ImportRow> Rows, IReadO
                 commonValues = ApplyFurtherFacts(commonValues, titles, part.Facts);
                 findWarning = warnings.BuildFinder(sheet, sheet.ListTitles(part));
                 if (part.OtherHeadings && !skips)
-                    unreadNotes.Add($"工作表“{sheet.Table.Name}”第{part.Lines[0].Number}行起的另一张表（表头不同，请把它另存为一个工作表）");
+                    unreadNotes.Add($"工作表“{sheet.Table.Name}”第{part.Lines[0].Number}行起的另一张表（表头不同，请将其另存为一个工作表）");
                 skips = part.OtherHeadings;
             }
             if (skips)

@@ -35,7 +35,7 @@ internal static class ImportTemplates
         SheetTemplate.Write(
             file,
             kind.Name,
-            [.. shownColumns.Select(each => each.Item), new TemplateColumn(Headings.FaultsHeading, "此列只供查看，上传时不读。", Width: 60)],
+            [.. shownColumns.Select(each => each.Item), new TemplateColumn(Headings.FaultsHeading, "此列只供查看，上传时不读取。", Width: 60)],
             rows.Select(
                 IReadOnlyList<SheetCell> (row) =>
                     [

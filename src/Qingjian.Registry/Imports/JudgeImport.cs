@@ -22,7 +22,7 @@ internal static class JudgeImport
         if (!kinds.FindAllowed(kind.Key)!.Value.Try(out _, out var why))
             return why.WithStatus(403);
         if (!await kind.HasRowsToUndo(id, ct))
-            return Refusal.Of("import-untraced", "这次导入已经撤销，或者是以前的版本导入的。请重新导入原表，导入时选择判定。");
+            return Refusal.Of("import-untraced", "本次导入已经撤销，或是以前的版本导入的。请重新导入原表，导入时选择判定。");
         await kind.Judge(id, ct);
         return await kind.GetJudgingProgress(id, ct);
     }

@@ -28,11 +28,11 @@ internal sealed partial class LimitImport(RegistryDb db, ISources sources, IStat
 
     public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
-            new(Owners.EnterpriseTitle, "已登记企业的统一社会信用代码或者全称。", Required: true, Width: 32) { Also = Owners.EnterpriseHeadings },
+            new(Owners.EnterpriseTitle, "已登记企业的统一社会信用代码或全称。", Required: true, Width: 32) { Also = Owners.EnterpriseHeadings },
             new("排放口编号", "已登记的排放口。", Required: true, Example: "DW001", Width: 12) { Also = Owners.OutletHeadings },
             new(
                 "因子",
-                "名称或者HJ 212编码，可从列表中选；排放口还没有的因子会一并登记。",
+                "名称或HJ 212编码，可从列表中选；排放口尚未登记的因子将一并登记。",
                 Required: true,
                 Choices: [.. rules.Factors.Where(f => f.Medium is not null).Select(f => $"{f.Code} {f.Name}")],
                 Example: "w01018 化学需氧量",
@@ -41,7 +41,7 @@ internal sealed partial class LimitImport(RegistryDb db, ISources sources, IStat
             {
                 Also = ["污染物", "污染物名称", "监测因子", "因子名称", "污染因子", "污染物种类", "污染物项目"],
             },
-            new("均值", "小时均值、日均值或者瞬时值。", Required: true, Choices: Cells.Words(SourceWords.Periods), Width: 10) { Asked = true },
+            new("均值", "小时均值、日均值或瞬时值。", Required: true, Choices: Cells.Words(SourceWords.Periods), Width: 10) { Asked = true },
             new("限值下限", "只有pH等有范围的填写。", Example: "6", Width: 10) { Also = ["下限"] },
             new("限值上限", "限值；pH填范围的上限。", Required: true, Example: "50", Width: 10)
             {
@@ -50,10 +50,10 @@ internal sealed partial class LimitImport(RegistryDb db, ISources sources, IStat
                 Series = new(ReadLimitHeading) { Leads = true },
             },
             new("单位", "与因子单位可以换算，如mg/L、ug/L；pH填“无量纲”。", Required: true, Example: "mg/L", Width: 10) { Asked = true },
-            new("依据类别", "排污许可证、地方要求或者承诺；不填为排污许可证。", Choices: Cells.Words(SourceWords.Bases), Width: 12),
-            new("依据", "排污许可证编号或者文件号。", Required: true, Width: 28) { Also = ["执行标准", "标准名称", "文件号"] },
-            new("起始日期", "自哪一天起执行。", Required: true, Example: "2026-01-01", Width: 12) { Also = ["开始日期", "施行日期", "生效日期"] },
-            new("终止日期", "执行到哪一天；不填为长期。", Width: 12) { Also = ["结束日期", "截止日期"] },
+            new("依据类别", "排污许可证、地方要求或承诺；不填默认为排污许可证。", Choices: Cells.Words(SourceWords.Bases), Width: 12),
+            new("依据", "排污许可证编号或文件号。", Required: true, Width: 28) { Also = ["执行标准", "标准名称", "文件号"] },
+            new("起始日期", "开始执行的日期。", Required: true, Example: "2026-01-01", Width: 12) { Also = ["开始日期", "施行日期", "生效日期"] },
+            new("终止日期", "执行截止日期；不填默认为长期。", Width: 12) { Also = ["结束日期", "截止日期"] },
         ]);
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
@@ -103,7 +103,7 @@ internal sealed partial class LimitImport(RegistryDb db, ISources sources, IStat
                 cells.ReportMatch("因子", rules.FindFactor(limit.Code)?.Name ?? limit.Code.Replace(FactorWords.OwnPrefix, "", StringComparison.Ordinal));
                 if (limit.Unit.Length > 0)
                     cells.ReportMatch("单位", UnitText.Format(limit.Unit));
-                cells.ReportFilled("限值下限", $"{limit.Lower}", "取自限值上限一格。");
+                cells.ReportFilled("限值下限", $"{limit.Lower}", "取自限值上限单元格。");
                 cells.ReportFilled("依据类别", SourceWords.Bases.First(word => word.Item2 == limit.Basis).Item1);
                 if (
                     limits[outlet.Id]
@@ -112,7 +112,7 @@ internal sealed partial class LimitImport(RegistryDb db, ISources sources, IStat
                             == (limit.Code, limit.Period, limit.Basis, limit.From, limit.Until, limit.Lower, limit.Upper, limit.Unit)
                         )
                 )
-                    cells.MarkKnown("起始日期", "这条限值已经登记。");
+                    cells.MarkKnown("起始日期", "该条限值已经登记。");
                 var otherLimits = limits[outlet.Id]
                     .Select(l => (l.Code, l.Period, l.Basis, l.From, l.Until, Where: "已登记的限值"))
                     .Concat(
@@ -134,7 +134,7 @@ internal sealed partial class LimitImport(RegistryDb db, ISources sources, IStat
                     cells.AddFault(
                         "起始日期",
                         $"与{other}（自{overlapping.From:yyyy-MM-dd}起）在时间上重叠。"
-                            + "请先把旧限值的终止日期填为新限值起始的前一天；已登记的，在企业档案中点“修改因子、标准与限值”。"
+                            + "请先将旧限值的终止日期填为新限值起始的前一天；已登记的，在企业档案中点击“修改因子、标准与限值”。"
                     );
                 if (!cells.Faults.HasField("均值"))
                     earlierLimits.Add((outlet.Id, limit, row.DescribePlace()));
@@ -166,12 +166,7 @@ internal sealed partial class LimitImport(RegistryDb db, ISources sources, IStat
         var typed = cells.Text("因子");
         if (outlet is null || typed.Length is 0 or > 40 || words.FindCodeForLimit(typed, outlet.Medium).Try(out _, out var why) || why.Code != "factor-unknown")
             return typed;
-        var chosen = cells.AskMeaning(
-            "因子",
-            typed,
-            [Cells.KeepName, Cells.LeaveOut],
-            "因子表里没有这个名称。按名称保存的限值，只用于判定同名的手工监测结果。"
-        );
+        var chosen = cells.AskMeaning("因子", typed, [Cells.KeepName, Cells.LeaveOut], "因子表中没有该名称。按名称保存的限值，只用于判定同名的手工监测结果。");
         if (chosen == Cells.LeaveOut)
             cells.MarkKnown("因子", "按所选不导入。");
         return FactorWords.OwnPrefix + UserInput.ToHalfWidth(typed);
@@ -190,7 +185,7 @@ internal sealed partial class LimitImport(RegistryDb db, ISources sources, IStat
         var (word, why) =
             beside is not null ? (SourceWords.Periods.First(each => each.Item2 == beside.Period).Item1, "与同一行的第一个限值相同。")
             : isRange ? ("瞬时值", "范围不取均值。")
-            : (cells.AskMeaning("均值", $"{medium}的限值", options, "没有写明是哪一种均值；许可证里废气一般是小时均值，废水一般是日均值。"), "按您选定的。");
+            : (cells.AskMeaning("均值", $"{medium}的限值", options, "未注明均值类型；许可证中废气一般是小时均值，废水一般是日均值。"), "按您选定的。");
         cells.ReportFilled("均值", word, why);
         return SourceWords.Periods.FirstOrDefault(each => each.Item1 == word).Item2;
     }
@@ -210,11 +205,11 @@ internal sealed partial class LimitImport(RegistryDb db, ISources sources, IStat
         if (unit.Length == 0 && upper is { Unit.Length: 0 } && beside is not null)
             cells.ReportFilled("单位", unit = beside.Unit, "与同一行的第一个限值相同。");
         if (upper?.Lower is { } rangeLower && lower is { } other && rangeLower != other)
-            cells.AddFault("限值下限", $"限值下限是{other}，限值上限一格却写着{cells.Text("限值上限")}，请核对。");
+            cells.AddFault("限值下限", $"限值下限是{other}，但限值上限填写为{cells.Text("限值上限")}，请核对。");
         if (unit.Length == 0 && !isUnitless && upper is not { Unit.Length: > 0 } && cells.AsTyped("单位").Length == 0)
             cells.AddFault("单位", "请填写单位；pH等没有单位的填“无量纲”。");
         else if (unit.Length > 0 && upper is { Unit: { Length: > 0 } trailingUnit } && UnitText.Normalise(unit) != UnitText.Normalise(trailingUnit))
-            cells.AddFault("单位", $"单位是{unit}，限值后面却写着{trailingUnit}，请核对。");
+            cells.AddFault("单位", $"单位是{unit}，但限值后注明的是{trailingUnit}，请核对。");
         return (lower ?? upper?.Lower, upper?.Upper, unit.Length > 0 ? unit : upper?.Unit ?? "");
     }
 

@@ -21,12 +21,12 @@ internal static class ListedSources
                 notes.Add(new("creditCode", $"与排污许可证编号的前18位（{permitCode}）不同，请核对。"));
             if (code == CodeText.Normalise(form.CreditCode, out _))
                 return form;
-            notes.Add(new("creditCode", $"“{form.CreditCode}”括号里的厂区序号不是代码的一部分，已读作{code}。"));
+            notes.Add(new("creditCode", $"“{form.CreditCode}”括号中的厂区序号不是代码的一部分，已读取为{code}。"));
             return form with { CreditCode = code };
         }
         // A single character, such as 0, is a placeholder and not a code.
         if (code.Length == 1)
-            notes.Add(new("creditCode", $"“{code}”不是代码，按没有填写处理。"));
+            notes.Add(new("creditCode", $"“{code}”不是代码，按未填写处理。"));
         if (permitCode is null || form.NoCreditCode)
             return form with { CreditCode = null };
         notes.Add(new("creditCode", $"表中没有信用代码，已取排污许可证编号的前18位{permitCode}，请对照营业执照核对。"));
@@ -47,14 +47,14 @@ internal static class ListedSources
         var (byPlace, byAddress) = (FindCountyByPlace(form, areaPrefix, divisions), FindCountyByAddress(form.Address ?? "", areaPrefix, divisions));
         if ((byPlace ?? byAddress) is { } county)
         {
-            var doubt = byAddress is not null && byAddress != county ? $"；地址写的却是{divisions.NameOf(byAddress)}，请核对" : "";
+            var doubt = byAddress is not null && byAddress != county ? $"；但地址为{divisions.NameOf(byAddress)}，请核对" : "";
             notes.Add(new("division", $"表中没有县（市、区），已按{(byPlace is null ? "地址" : "坐标")}定为{divisions.NameOf(county)}{doubt}。"));
             return form with { Division = county };
         }
         if (named is not null || scope.Length < 4)
             return form with { Division = named?.Code ?? "" };
         var callerDivision = scope.PadRight(6, '0');
-        notes.Add(new("division", $"表中没有区划，地址和坐标也看不出县（市、区），已按您的管辖范围登记在{divisions.NameOf(callerDivision)}。"));
+        notes.Add(new("division", $"表中没有区划，地址和坐标也无法判断县（市、区），已按您的管辖范围登记在{divisions.NameOf(callerDivision)}。"));
         return form with { Division = callerDivision };
     }
 

@@ -28,7 +28,7 @@ internal sealed class MissingStandards(RegistryDb db, ISourceRules rules) : IOpe
         [
             new(
                 $"缺少{missing.Count}项排放标准",
-                $"排放口清单写了{string.Join('、', missing.Take(MaxNamesShown))}{(missing.Count > MaxNamesShown ? "等" : "")}，本系统还没有它们的限值，执行这些标准的排放口不能判定。",
+                $"排放口清单填写了{string.Join('、', missing.Take(MaxNamesShown))}{(missing.Count > MaxNamesShown ? "等" : "")}，本系统尚无其限值，执行这些标准的排放口不能判定。",
                 "导入排放标准",
                 "/rules/import?kind=emission-standard",
                 Permission.EditSources

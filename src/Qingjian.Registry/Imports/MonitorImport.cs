@@ -35,20 +35,20 @@ internal sealed class MonitorImport(RegistryDb db, ISources sources, IStations s
 
     public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
-            new(Owners.EnterpriseTitle, "已登记企业的统一社会信用代码或者全称。", Required: true, Width: 32) { Also = Owners.EnterpriseHeadings },
+            new(Owners.EnterpriseTitle, "已登记企业的统一社会信用代码或全称。", Required: true, Width: 32) { Also = Owners.EnterpriseHeadings },
             new("设备标识MN", "与报文中的MN一致，24位（旧设备1到32位），全省唯一；按文本填写。", Required: true, Example: "010000A8900016F000169DC0", Width: 28)
             {
                 Also = ["MN", "MN号", "数采仪编号", "设备编号", "MN码", "平台生成的MN"],
             },
             new("设备名称", "如1号炉数采仪。", Required: true, Width: 20) { Also = ["数采仪名称", "数采仪", "名称"] },
-            new("介质", "废水或者废气；不填的按所绑定的排放口。", Choices: Cells.Words(Cells.Media), Width: 8),
+            new("介质", "废水或废气；不填时按所绑定的排放口。", Choices: Cells.Words(Cells.Media), Width: 8),
             new("访问密码", "报文中的PW；按文本填写，设备不带密码的留空。", Example: "123456", Width: 12) { Also = ["密码", "PW"] },
             new("排放口编号", "所监测的排放口；暂不绑定可留空。", Example: "DA001", Width: 12) { Also = Owners.OutletHeadings },
-            new("绑定起始日期", "自哪一天起代表该排放口；不填为今天。", Example: "2026-01-01", Width: 14),
-            new("协议版本", "自动、2005、2017或者2025；不填为自动。", Choices: Cells.Words(SourceWords.Editions), Width: 10),
+            new("绑定起始日期", "开始代表该排放口的日期；不填默认为今天。", Example: "2026-01-01", Width: 14),
+            new("协议版本", "自动、2005、2017或2025；不填默认为自动。", Choices: Cells.Words(SourceWords.Editions), Width: 10),
             new("系统编码", "报文中的ST；不填时废气31、废水32。", Example: "31", Width: 10),
-            new("实时间隔（秒）", "30到3600；不填为60。", Example: "60", Width: 14),
-            new("分钟间隔（分钟）", "能整除60；不填为10。", Example: "10", Width: 16),
+            new("实时间隔（秒）", "30到3600；不填默认为60。", Example: "60", Width: 14),
+            new("分钟间隔（分钟）", "能整除60；不填默认为10。", Example: "10", Width: 16),
             new("厂家", "生产厂家。", Width: 16),
             new("型号", "型号。", Width: 16),
         ]);
@@ -71,7 +71,7 @@ internal sealed class MonitorImport(RegistryDb db, ISources sources, IStations s
             // Where the outlet is not found the row is handed back for that, and any medium will do for the other checks.
             var medium = cells.Choice("介质", Cells.Media, outlet?.Medium ?? Medium.Air);
             if (!hasOutlet && cells.Text("介质").Length == 0)
-                cells.AddFault("介质", "请选择废水或者废气，或者填写排放口编号。");
+                cells.AddFault("介质", "请选择废水或废气，或填写排放口编号。");
             var form = MonitorCheck.Check(
                 new MonitorForm(
                     cells.Text("设备标识MN"),
@@ -99,7 +99,7 @@ internal sealed class MonitorImport(RegistryDb db, ISources sources, IStations s
             if (cells.Text("访问密码") is { Length: > 0 and < UsualPasswordLength } password && password.All(char.IsAsciiDigit))
                 cells.Note("访问密码", $"密码只有{password.Length}位：表格软件可能去掉了开头的0，请与设备核对。");
             cells.ReportStored("设备标识MN", form.Mn);
-            cells.ReportFilled("介质", Cells.Media.FirstOrDefault(word => word.Value == medium).Word, "没有填写，按排放口。");
+            cells.ReportFilled("介质", Cells.Media.FirstOrDefault(word => word.Value == medium).Word, "未填写，按排放口。");
             cells.ReportFilled("系统编码", medium == Medium.Water ? "32" : "31");
             cells.ReportFilled("实时间隔（秒）", "60");
             cells.ReportFilled("分钟间隔（分钟）", "10");
@@ -121,7 +121,7 @@ internal sealed class MonitorImport(RegistryDb db, ISources sources, IStations s
                     OutletId = outlet.Id,
                     From = cells.Day("绑定起始日期") ?? db.Today,
                 };
-                cells.ReportFilled("绑定起始日期", binding.From, "没有填写，从今天起；此前的数据不归这个排放口。");
+                cells.ReportFilled("绑定起始日期", binding.From, "未填写，从今天起；此前的数据不归该排放口。");
                 await MonitorActions.CheckBinding(binding, made, db, cells.Faults, ct);
                 if (!rowsByOutlet.TryAdd(outlet.Id, row.DescribePlace()))
                     cells.AddFault("排放口编号", $"{rowsByOutlet[outlet.Id]}已为该排放口登记了主用设备。");

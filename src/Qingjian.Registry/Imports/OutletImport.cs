@@ -33,18 +33,18 @@ internal sealed class OutletImport(RegistryDb db, ISources sources, OutletCheck 
     {
         var standards = rules.StandardsOn(db.Today);
         return Task.FromResult<IReadOnlyList<TemplateColumn>>([
-            new(Owners.EnterpriseTitle, "已登记企业的统一社会信用代码或者全称。", Required: true, Width: 32) { Also = Owners.EnterpriseHeadings },
-            new("排放口编号", "DA（废气）或者DW（废水）加3位数字。", Required: true, Example: "DA001", Width: 12)
+            new(Owners.EnterpriseTitle, "已登记企业的统一社会信用代码或全称。", Required: true, Width: 32) { Also = Owners.EnterpriseHeadings },
+            new("排放口编号", "DA（废气）或DW（废水）加3位数字。", Required: true, Example: "DA001", Width: 12)
             {
                 Also = ["排口编号", "排污口编号", "排放口代码", "监测点编号", "排口"],
             },
             new("排放口名称", "如1号焚烧炉排气筒。", Required: true, Width: 24) { Also = ["排口名称", "排污口名称", "监测点名称", "点位名称"], Asked = true },
-            new("介质", "废水或者废气。", Required: true, Choices: Cells.Words(Cells.Media), Width: 8),
+            new("介质", "废水或废气。", Required: true, Choices: Cells.Words(Cells.Media), Width: 8),
             new("基准氧含量（%）", "废气折算用；没有折算的留空。", Example: "11", Width: 14),
             new("建成日期", "有的限值按建设时间区分。", Example: "2016-05-01", Width: 12),
             new("经度", "十进制度。", Width: 12) { Also = ["中心经度", "lng", "lon", "longitude"] },
             new("纬度", "十进制度。", Width: 12) { Also = ["中心纬度", "lat", "latitude"] },
-            new("坐标系", "不填按CGCS2000。", Choices: Cells.Words(SourceWords.Datums), Width: 12),
+            new("坐标系", "不填时按CGCS2000。", Choices: Cells.Words(SourceWords.Datums), Width: 12),
             new("坐标已核实", "坐标在区划边界之外但确认无误时填“是”。", Choices: Cells.YesNo, Width: 12),
             new("执行标准", "从列表中选标准号；暂不登记可留空。", Choices: [.. standards.Select(s => s.StandardNo)], Example: "GB 18485-2014", Width: 20),
             new(
@@ -54,8 +54,8 @@ internal sealed class OutletImport(RegistryDb db, ISources sources, OutletCheck 
                 Example: "生活垃圾焚烧",
                 Width: 28
             ),
-            new("新建或现有", "决定标准从哪一天起适用；不填的按标准类别，类别不分的为新建。", Choices: Cells.Words(SourceWords.Ages), Width: 12),
-            new("标准起始日期", "该排放口自哪一天起执行此标准；不填用建成日期，两个都不填为今天。", Example: "2016-05-01", Width: 14),
+            new("新建或现有", "用于确定标准的适用起始日期；不填时按标准类别，类别不分的为新建。", Choices: Cells.Words(SourceWords.Ages), Width: 12),
+            new("标准起始日期", "该排放口开始执行此标准的日期；不填时取建成日期，两者均不填时为今天。", Example: "2016-05-01", Width: 14),
             new("监测因子", "自动监测的因子，用顿号隔开。可以不填：收到小时数据后，按报文和执行标准自动登记。", Example: "颗粒物、二氧化硫", Width: 28)
             {
                 Also = ["自动监测因子", "在线监测因子"],
@@ -148,7 +148,7 @@ internal sealed class OutletImport(RegistryDb db, ISources sources, OutletCheck 
             if (!words.Code(typed, medium).Try(out var code, out var why))
                 cells.AddFault("监测因子", why.Message);
             else if (rules.FindFactor(code) is not { } known || (known.Medium is { } of && of != medium))
-                cells.AddFault("监测因子", $"“{typed}”不是这种介质的因子，请核对。");
+                cells.AddFault("监测因子", $"“{typed}”不是该介质的因子，请核对。");
             else if (!factors.Contains(known))
                 factors.Add(known);
         if (factors.Count > 0)
@@ -205,17 +205,13 @@ internal sealed class OutletImport(RegistryDb db, ISources sources, OutletCheck 
         if (cells.Faults.Count > faults)
             return standard;
         cells.ReportStored("执行标准", standard.StandardNo);
-        cells.ReportStored("标准类别", category, $"{standardNo}中只有这一类相符。");
+        cells.ReportStored("标准类别", category, $"{standardNo}中只有该类相符。");
         cells.ReportFilled(
             "新建或现有",
             SourceWords.Ages.First(word => word.Item2 == (age ?? units ?? UnitAge.New)).Item1,
-            units is null ? "没有填写，按新建。" : "按标准类别。"
+            units is null ? "未填写，按新建。" : "按标准类别。"
         );
-        cells.ReportFilled(
-            "标准起始日期",
-            form.BuiltOn ?? today,
-            form.BuiltOn is null ? "没有填写，从今天起执行；此前的数据不判定。" : "没有填写，取建成日期。"
-        );
+        cells.ReportFilled("标准起始日期", form.BuiltOn ?? today, form.BuiltOn is null ? "未填写，从今天起执行；此前的数据不判定。" : "未填写，取建成日期。");
         return standard;
     }
 }

@@ -12,7 +12,7 @@ internal sealed partial class RowWarnings(IImportKind kind, IReadOnlyList<Templa
 
     private const string Keep = "照常导入",
         Untreated = "这些行可能是处理以前的数据，不是排放的数据。导入后会按排放限值判定超标。",
-        Voided = "这些行可能已经撤销或者失效。导入后会按有效的记录保存和统计。",
+        Voided = "这些行可能已经撤销或失效。导入后会按有效的记录保存和统计。",
         OfOthers = "这些行可能是其他部门办理的。导入后会按本局的记录保存和统计。",
         Elsewhere = "这些行可能属于其他地区。导入后会按本辖区的记录保存和统计。";
 
@@ -100,7 +100,7 @@ internal sealed partial class RowWarnings(IImportKind kind, IReadOnlyList<Templa
             var doubt = new CellDoubt(Column, warning.Words, [Cells.LeaveOut, Keep], warning.Why, chosen);
             if (chosen == Keep && await check(row) is var kept)
                 return kept with { Doubts = [doubt, .. kept.Doubts] };
-            var fault = chosen is null ? $"请根据“{warning.Words}”选定是否导入这一行。" : $"因“{warning.Words}”，按所选不导入。";
+            var fault = chosen is null ? $"请根据“{warning.Words}”选定是否导入该行。" : $"因“{warning.Words}”，按所选不导入。";
             return new(row, [new(Column, fault)], [], Take: null) { Doubts = [doubt], IsKnown = chosen is not null };
         };
 }

@@ -36,7 +36,7 @@ internal static class SettleImport
         if (!allowed.Try(out var kind, out var why))
             return why.WithStatus(403);
         if (request.Answers.Count > MaxAnswers)
-            return Refusal.OfField("import-answer", "answers", $"一次最多选定{MaxAnswers}种写法，请分几次选。");
+            return Refusal.OfField("import-answer", "answers", $"一次最多选定{MaxAnswers}种写法，请分批选择。");
         if (request.Answers.Any(answer => answer is null || (answer.Chosen is { } chosen && !answer.Options.Contains(chosen))))
             return Refusal.OfField("import-answer", "answers", "请从列出的选项中选择。");
         // Rows that are being taken must not be written back.

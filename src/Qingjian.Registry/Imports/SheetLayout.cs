@@ -91,7 +91,7 @@ internal sealed partial record SheetLayout(SheetTable Table, SheetRow Head, IRea
             if (ReadCaption(row, columns) is not null)
                 return "分类标题";
             if (furtherTableLines.Contains(row.Number))
-                return "下一张表的标题或者表头";
+                return "下一张表的标题或表头";
             // Printed lists repeat their headings on each page.
             if (
                 (Headings.Count > 1 && Headings.All(h => Imports.Headings.Normalise(row.Cell(h.At)) == h.Title))

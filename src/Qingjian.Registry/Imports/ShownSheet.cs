@@ -41,7 +41,7 @@ internal sealed record ShownSheet(string Name, IReadOnlyList<ShownRow> Rows, IRe
     }
 
     private static string DescribeLineAbove(SheetRow row, SheetLayout sheet) =>
-        sheet.Facts.Values.Any(fact => row.Cells.Any(cell => cell.Contains(fact, StringComparison.Ordinal))) ? "读出的内容见表格上方" : "标题或者说明";
+        sheet.Facts.Values.Any(fact => row.Cells.Any(cell => cell.Contains(fact, StringComparison.Ordinal))) ? "读出的内容见表格上方" : "标题或说明";
 
     // A platform leaves flagged values out of its sums, so a sum is checked only against what it could be, whichever rows were left out.
     private static string DescribeAgreement(string what, SheetRow row, SheetLayout sheet, Lazy<List<SheetRow>> data)
@@ -66,8 +66,8 @@ internal sealed record ShownSheet(string Name, IReadOnlyList<ShownRow> Rows, IRe
         ).ToList();
         var mismatchedColumns = checkedColumns.Where(each => !each.Fits).Select(each => Heading.ToLetters(each.At)).ToList();
         return checkedColumns.Count == 0 ? ""
-            : mismatchedColumns.Count == 0 ? "；与读到的各行相符"
-            : $"；{string.Join('、', mismatchedColumns)}列与读到的各行不符，请核对是否漏了行";
+            : mismatchedColumns.Count == 0 ? "；与已读取的各行相符"
+            : $"；{string.Join('、', mismatchedColumns)}列与已读取的各行不符，请核对是否有遗漏";
     }
 
     private static decimal? ParseNumber(string cell) =>

@@ -37,7 +37,7 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
             if (part.Count == ImportPart.MaxRows)
                 live.Raise("imports");
         }
-        await FinishBatch(id, kind, judge, $"收下{taken}行，退回{left}行", ct);
+        await FinishBatch(id, kind, judge, $"接收{taken}行，退回{left}行", ct);
     }
 
     // Checks the rows, commits the valid ones together, and returns the rest.
@@ -106,11 +106,11 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
             await foreach (var part in ImportPart.ReadParts(db, id, ct))
             foreach (var row in part.Rows)
                 if (await check(row) is { Faults: [var fault, ..] })
-                    return Refusal.Of("import-not-whole", $"{kind.Name}要整份收下。{row.DescribePlace()}：{fault.Message}请改好后重新上传整份表格。");
+                    return Refusal.Of("import-not-whole", $"{kind.Name}须整份导入。{row.DescribePlace()}：{fault.Message}请修改后重新上传整份表格。");
                 else
                     rows++;
             if (rows == 0)
-                return Refusal.Of("import-taken", "这份表格已经收下了。");
+                return Refusal.Of("import-taken", "该表格已经导入。");
             Outcome<string> made;
             using (new ImportTracing(kind.Db, id))
                 made = await kind.StoreAll(batch.FileName, ct);
@@ -135,7 +135,7 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
         {
             await using var lease = await WaitForTurn(kind, ct);
             if (await db.ImportParts.AsNoTracking().SingleOrDefaultAsync(p => p.ImportId == id, ct) is not { } part)
-                return Refusal.Of("import-taken", "这份名单已经导入或者放弃了。没有拿到口令条的，请到“账号与岗位”重发。");
+                return Refusal.Of("import-taken", "该名单已经导入或放弃。如未取得密码条，请到“账号与岗位”重发。");
             (kind.ImportId, kind.Rows) = (id, part.Rows);
             if (!(await kind.ImportAccounts(ct)).Try(out var done, out var why))
                 return why;
@@ -143,7 +143,7 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
             db.ChangeTracker.Clear();
             var (batch, taken) = (await db.Imports.SingleAsync(b => b.Id == id, CancellationToken.None), part.Count - done.Left.Count);
             (batch.Taken, batch.TakenAt) = (batch.Taken + taken, db.Now);
-            var title = $"导入{kind.Name}：收下{taken}行，退回{done.Left.Count}行，开通账号{done.Slips.Count}个";
+            var title = $"导入{kind.Name}：接收{taken}行，退回{done.Left.Count}行，开通账号{done.Slips.Count}个";
             await db.Commit(new AuditRecord("import.take", "import", id, title), CancellationToken.None);
             await kind.OnCompleted(CancellationToken.None);
             return done.Slips;

@@ -133,7 +133,7 @@ internal static class UndoImport
     private static Refusal RefuseNothingToUndo(UndoReport report) =>
         Refusal.Of(
             "import-untraced",
-            report.KeptRows.Count is > 0 and var kept ? $"这次导入已经撤销过，保留的{kept}行仍然不能撤销。" : "这次导入没有可以撤销的内容，或者已经撤销。"
+            report.KeptRows.Count is > 0 and var kept ? $"本次导入已经撤销过，保留的{kept}行仍然不能撤销。" : "本次导入没有可撤销的内容，或已经撤销。"
         );
 
     private static async Task<(ImportBatch Batch, IImportKind Kind)?> Find(string id, RegistryDb db, ImportKinds kinds, CancellationToken ct) =>
@@ -142,5 +142,5 @@ internal static class UndoImport
             : null;
 
     private static Refusal? CheckMayUndo(IImportKind kind, RegistryDb db, ImportKinds kinds) =>
-        kinds.TryEnterPost(kind) ? null : Refusal.Of("no-duty", $"当前岗位“{db.Caller.PostTitle}”不能撤销这次导入，请换用导入时的岗位。").WithStatus(403);
+        kinds.TryEnterPost(kind) ? null : Refusal.Of("no-duty", $"当前岗位“{db.Caller.PostTitle}”不能撤销本次导入，请换用导入时的岗位。").WithStatus(403);
 }

@@ -18,7 +18,7 @@ internal static class UnreadColumns
             where heading.Unit is null && IsInOtherUnit(sheet, heading, column)
             select heading with
             {
-                Title = $"{heading.Title}（多数数值大得不可能，请为这一列选定单位）",
+                Title = $"{heading.Title}（多数数值异常偏大，请为该列选定单位）",
             },
         ];
 
@@ -47,7 +47,7 @@ internal static class UnreadColumns
                     -1,
                     heading,
                     [NotNeeded],
-                    "这一列没有读，它可能改变各行的意思。要读的，请在原表上方为它选定读法；看不到原表的，请重新选择这个文件。",
+                    "该列未读取，可能影响各行的含义。如需读取，请在原表上方选定读法；如未显示原表，请重新选择该文件。",
                     row.Settled?.Any(word => word.Column < 0 && word.Typed == heading) == true ? NotNeeded : null
                 )),
             ];
@@ -55,7 +55,7 @@ internal static class UnreadColumns
             [
                 .. doubts
                     .Where(doubt => doubt.Chosen is null)
-                    .Select(doubt => new CellRemark(-1, $"“{doubt.Typed}”这一列没有读，请选定它的读法，或者确认它不影响各行的意思。")),
+                    .Select(doubt => new CellRemark(-1, $"“{doubt.Typed}”列未读取，请选定读法，或确认其不影响各行的含义。")),
             ];
             return checkedRow with
             {

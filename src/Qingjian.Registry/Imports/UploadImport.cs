@@ -46,7 +46,7 @@ internal static class UploadImport
             return why;
         var (columns, sentFiles) = (await importKind.Columns(ct), ImportColumns.GetSentFiles(file, request));
         if (importKind is IExportKind && sentFiles.Count > 1)
-            return Refusal.Of("import-too-many", "几个监测数据文件请作为一批上传。");
+            return Refusal.Of("import-too-many", "多个监测数据文件请作为一批上传。");
         var reader = await ImportSheets.Create(importKind, columns, db, sources, ct);
         if (
             !(await ImportColumns.ReadTables(sentFiles, columns, ct)).Try(out var tables, out why)

@@ -60,7 +60,7 @@ internal static class LabelActions
         if (await ValidateForm(form, ownId: null, db, ct) is { } fault)
             return fault;
         if (await db.Labels.CountAsync(ct) >= MaxLabels)
-            return Refusal.Of("label-many", $"标签已有{MaxLabels}个，请先删除不用的。");
+            return Refusal.Of("label-many", $"标签已有{MaxLabels}个，请先删除不再使用的。");
         var label = new Label
         {
             Id = NewId.Make(),
@@ -112,9 +112,9 @@ internal static class LabelActions
 
     private static async Task<Refusal?> ValidateForm(Form form, string? ownId, RegistryDb db, CancellationToken ct) =>
         form.Name.Contains(',') ? Refusal.OfField("label-comma", "name", "标签名称中不能有逗号。")
-        : form.Rule == new LabelRule() ? Refusal.OfField("label-empty", "rule", "请至少设置一个条件，否则所有污染源都会带上这个标签。")
-        : form.Rule.Tag?.Split(',').Contains(form.Name.Trim()) == true ? Refusal.OfField("label-self", "rule", "条件中不能有这个标签自己。")
+        : form.Rule == new LabelRule() ? Refusal.OfField("label-empty", "rule", "请至少设置一个条件，否则所有污染源均会带有该标签。")
+        : form.Rule.Tag?.Split(',').Contains(form.Name.Trim()) == true ? Refusal.OfField("label-self", "rule", "条件中不能包含该标签自身。")
         : await db.Labels.AnyAsync(l => l.Name == form.Name.Trim() && l.Id != ownId, ct)
-            ? Refusal.OfField("label-double", "name", $"已有标签“{form.Name.Trim()}”，请换一个名称。")
+            ? Refusal.OfField("label-double", "name", $"已有标签“{form.Name.Trim()}”，请更换名称。")
         : null;
 }

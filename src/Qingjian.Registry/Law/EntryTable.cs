@@ -24,7 +24,7 @@ internal sealed record EntryTable(IReadOnlyList<EntryOrigin> Origins, IReadOnlyL
     public string? CheckKindApplies(EntryKind kind, string source) =>
         kind.For.Count == 0 || kind.For.Contains(source)
             ? null
-            : $"{kind.Name}只属于{string.Join('、', kind.For.Select(SourceName))}，该单位登记为{SourceName(source)}；登记有误的，请先更改源的种类。";
+            : $"{kind.Name}只属于{string.Join('、', kind.For.Select(SourceName))}，该单位登记为{SourceName(source)}；如登记有误，请先更改源的种类。";
 
     /// <summary>For the kinds that are renewed, strings "kind origin better": an entry from <c>origin</c> is ignored when there is one from
     /// <c>better</c>.</summary>
@@ -160,7 +160,7 @@ internal sealed record EntryField(string Code, string Name)
             var code = CodeText.Normalise(text, out _, keepHyphens: Pattern.Contains('-', StringComparison.Ordinal));
             return Regex.IsMatch(code, $"^(?:{Pattern})$", RegexOptions.CultureInvariant, TimeSpan.FromSeconds(1))
                 ? code
-                : Refuse($"{Name}“{text}”不合格式{(Example is null ? "" : $"，应像{Example}")}。");
+                : Refuse($"{Name}“{text}”不符合格式{(Example is null ? "" : $"，应像{Example}")}。");
         }
         return Type switch
         {
@@ -178,9 +178,9 @@ internal sealed record EntryField(string Code, string Name)
 
     private Outcome<string> ParseUrl(string text) =>
         !Uri.TryCreate(text, UriKind.Absolute, out var address) || address.Scheme is not ("http" or "https" or "rtsp") || address.Host.Length == 0
-            ? Refuse($"{Name}应为完整地址，以http://、https://或者rtsp://开头。")
+            ? Refuse($"{Name}应为完整地址，以http://、https://或rtsp://开头。")
         : address.UserInfo.Length > 0
-            ? Refuse($"{Name}不能带账号和密码：看档案的人都能看到。请删去“@”和它前面的账号、密码；摄像机的账号由监控中心在“视频监控”中设置。")
+            ? Refuse($"{Name}不能带账号和密码：查看档案的人员均可见。请删除“@”及其前面的账号、密码；摄像机的账号由监控中心在“视频监控”中设置。")
         : text;
 
     private static Refusal Refuse(string message) => Refusal.Of("entry-field", message);

@@ -32,7 +32,7 @@ internal sealed class Grounds(IEnumerable<IComplianceHistory> conductProviders, 
         if (list.ExemptsVisit)
             foreach (var provider in conductProviders)
                 if (await provider.ListComplianceRecords("open-problem", [enterprise], today, today, ct) is [var first, ..])
-                    return $"查出的问题还没有处理完（{first.What}）";
+                    return $"查出的问题尚未处理完（{first.What}）";
         return null;
     }
 

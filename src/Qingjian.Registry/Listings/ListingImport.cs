@@ -36,7 +36,7 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
     /// closely, which the head of enforcement decides.</summary>
     public static string? CheckMayImport(SourceList list, Caller caller) =>
         caller.May(list.Yearly ? Permission.EditSources : Permission.DispatchTasks) ? null
-        : list.Yearly ? "监管科室或者监控中心"
+        : list.Yearly ? "监管科室或监控中心"
         : "执法机构负责人";
 
     public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
@@ -49,8 +49,8 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
             {
                 Also = ["信用代码", "社会信用代码", "组织机构代码", "uscc"],
             },
-            new(List, $"写有年度或者类别的，不填为{Lists.FirstOrDefault()?.Name}。", Choices: [.. Lists.Select(list => list.Name)], Width: 20),
-            new(Category, "重点单位属于几类的用顿号隔开；整份清单相同的，可以统一填写。", Example: "水环境、大气环境", Width: 20)
+            new(List, $"写有年度或类别的，不填默认为{Lists.FirstOrDefault()?.Name}。", Choices: [.. Lists.Select(list => list.Name)], Width: 20),
+            new(Category, "重点单位属于多个类别的用顿号隔开；整份清单相同的，可以统一填写。", Example: "水环境、大气环境", Width: 20)
             {
                 Offers = [.. Lists.SelectMany(list => list.Categories).Distinct()],
                 Ticked = [.. Lists.SelectMany(list => list.CategoryWords()).Select(each => each.Word), .. ListTitles.ShortWords],
@@ -67,8 +67,11 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
             {
                 Also = ["文件", "文号", "公布文件", "依据", "列入理由", "纳入理由", "纳入依据"],
             },
-            new(From, "不按年度的名单才填；不填为导入当天。", Example: "2026-07-01", Width: 12) { Also = ["纳入时间", "纳入日期", "列入时间", "起始日期"] },
-            new(Until, "不按年度的名单才填；不填按规定的期限。", Example: "2028-06-30", Width: 12) { Also = ["有效期至", "到期时间", "到期日期", "截止时间"] },
+            new(From, "不按年度的名单才填；不填默认为导入当天。", Example: "2026-07-01", Width: 12) { Also = ["纳入时间", "纳入日期", "列入时间", "起始日期"] },
+            new(Until, "不按年度的名单才填；不填时按规定的期限。", Example: "2028-06-30", Width: 12)
+            {
+                Also = ["有效期至", "到期时间", "到期日期", "截止时间"],
+            },
         ]);
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
@@ -94,7 +97,7 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
             var defaultChoice = names.FirstOrDefault().Value;
             if (lists.Count > 1 && IsListUnspecified(cells, lists))
             {
-                var chosen = cells.AskMeaning(List, "", lists.ConvertAll(each => each.Name), "没有写名单和年度，看不出是哪一种名单。");
+                var chosen = cells.AskMeaning(List, "", lists.ConvertAll(each => each.Name), "未填写名单和年度，无法判断名单种类。");
                 defaultChoice = (lists.Find(each => each.Name == chosen), null);
             }
             if (cells.Choice(List, listChoices, defaultChoice) is not ({ } list, var namedCategory) || cells.Faults.HasField(List))
@@ -124,7 +127,7 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
             if (newCategories.Count == 0)
                 return SkipRow(cells);
             if (CheckMayImport(list, db.Caller) is { } allowedPosts)
-                cells.AddFault(List, $"{list.Name}请由{allowedPosts}导入。{(list.Yearly ? "" : "要提请他审核的，请不填列入日期和截止日期。")}");
+                cells.AddFault(List, $"{list.Name}请由{allowedPosts}导入。{(list.Yearly ? "" : "如需提请其审核，请勿填写列入日期和截止日期。")}");
             else if (term.Until >= db.Today && await grounds.CheckEligibility(list, owner.Id, ct) is { } ground)
                 cells.AddFault(Firm, $"“{owner.Name}”不符合{list.Name}的条件：{ground}。");
             else if (term.Until >= db.Today && Grounds.FindOppositeList(list) is not null && !exclusiveListed.Add(owner.Id))
@@ -207,14 +210,14 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
         var from = cells.Day(From) ?? db.Today;
         if (from > db.Today || from.Year < FirstYear)
         {
-            cells.AddFault(From, $"列入日期应在{FirstYear}年至今天之间。还没有生效的名单，请到那一天再导入。");
+            cells.AddFault(From, $"列入日期应在{FirstYear}年至今天之间。尚未生效的名单，请于生效后导入。");
             return null;
         }
         var until = cells.EndOfTerm(Until, from) ?? list.LastDayFrom(from);
         if (until < from)
             cells.AddFault(Until, "截止日期早于列入日期，请核对。");
-        cells.ReportFilled(From, from, "没有填写，取导入当天。");
-        cells.ReportFilled(Until, until, $"没有填写，按规定的{list.Months}个月。");
+        cells.ReportFilled(From, from, "未填写，取导入当天。");
+        cells.ReportFilled(Until, until, $"未填写，按规定的{list.Months}个月。");
         return new(Year: null, from, until);
     }
 

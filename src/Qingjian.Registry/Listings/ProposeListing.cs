@@ -46,7 +46,7 @@ internal static class ProposeListing
                 ct
             )
         )
-            return Refusal.OfField("listing-double", "enterpriseId", $"“{source.Name}”已在{list.Name}中，或者正在审核。");
+            return Refusal.OfField("listing-double", "enterpriseId", $"“{source.Name}”已在{list.Name}中，或正在审核。");
         if (await grounds.CheckEligibility(list, source.Id, ct) is { } why)
             return Refusal.OfField("listing-ground", "enterpriseId", $"“{source.Name}”不符合{list.Name}的条件：{why}。");
         var listing = new Listing

@@ -58,7 +58,7 @@ internal static class MapColumns
         if (box is not null)
         {
             if (ParseDegrees(box) is not [var west, var south, var east, var north])
-                return Refusal.Of("box-unreadable", "范围看不懂。请依次写西、南、东、北四个经纬度，用逗号隔开。");
+                return Refusal.Of("box-unreadable", "无法识别该范围。请依次填写西、南、东、北四个经纬度，用逗号隔开。");
             sources = sources.Where(e => e.Latitude >= south && e.Latitude <= north && e.Longitude >= west && e.Longitude <= east);
         }
         // The query is unordered: the database would otherwise sort whole rows, or look up a table row for each name.

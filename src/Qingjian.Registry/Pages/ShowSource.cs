@@ -36,9 +36,9 @@ internal static class ShowSource
             return Refusal.NotFound;
         var day = on ?? db.Today;
         if (day > db.Today)
-            return Refusal.OfField("source-future", "on", $"{day:yyyy年M月d日}还没有到，请选择今天以前的日期。");
+            return Refusal.OfField("source-future", "on", $"{day:yyyy年M月d日}尚未到，请选择今天以前的日期。");
         if (await SourceRows.Read(db, id, on is null ? null : BeijingTime.EndOf(day), ct) is not { } file)
-            return Refusal.OfField("source-not-yet", "on", $"{day:yyyy年M月d日}还没有登记，请选择晚一些的日期。");
+            return Refusal.OfField("source-not-yet", "on", $"{day:yyyy年M月d日}尚未登记，请选择较晚的日期。");
         var (e, outlets) = (file.Enterprise, file.Outlets);
         var exemptingLists = lists.Now.Where(list => list.ExemptsVisit).Select(list => list.Code).ToList();
         var monitors = await db.Monitors.AsNoTracking().Where(m => m.EnterpriseId == id).OrderBy(m => m.State).ThenBy(m => m.Mn).ToListAsync(ct);

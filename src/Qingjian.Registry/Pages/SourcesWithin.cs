@@ -60,11 +60,7 @@ internal static class SourcesWithin
         ["upwindHours"] = new("上风向（小时）", r => r.UpwindHours, 14),
     };
 
-    private static readonly Refusal InvalidReach = Refusal.OfField(
-        "map-reach",
-        "within",
-        "请在地图上点选圆心（半径不超过100公里），或者画出至少三个点的区域。"
-    );
+    private static readonly Refusal InvalidReach = Refusal.OfField("map-reach", "within", "请在地图上点选圆心（半径不超过100公里），或画出至少三个点的区域。");
 
     private static readonly Refusal InvalidWind = Refusal.OfField("map-wind", "wind", "风向请用0至360的度数，每小时一个，最多72小时。");
 

@@ -11,7 +11,7 @@ internal static class CertificateActions
         [FormField<Certificate>] string Number,
         [FormField<Certificate>(Optional = true)] string Issuer,
         [FormField("有效区域")] string Area,
-        [FormField("有效期起", Hint = "照证件填写；不清楚的，从今天起算。")] DateOnly ValidFrom,
+        [FormField("有效期起", Hint = "按证件填写；不详的，从今天起算。")] DateOnly ValidFrom,
         [FormField("有效期止", Hint = "当日仍有效。")] DateOnly ValidTo,
         [FormField("暂扣起日", Optional = true)] DateOnly? SuspendedFrom,
         [FormField("暂扣止日", Optional = true)] DateOnly? SuspendedTo,
@@ -66,7 +66,7 @@ internal static class CertificateActions
         var isNewlyStopped =
             (form.SuspendedFrom, form.RevokedOn) != (certificate.SuspendedFrom, certificate.RevokedOn) && (form.SuspendedFrom ?? form.RevokedOn) is not null;
         if (isNewlyStopped && string.IsNullOrWhiteSpace(form.Reason))
-            faults.Add("reason", "暂扣或者吊销执法证请填写原因。");
+            faults.Add("reason", "暂扣或吊销执法证请填写原因。");
         await ApplyForm(form, certificate, db, divisions, faults, ct);
         if (faults.Join() is { } refusal)
             return refusal;

@@ -22,7 +22,7 @@ internal static class EnforcementStanding
         if (!division.StartsWith(DivisionScope.Prefix(organisation.Division), StringComparison.Ordinal))
             return Refusal.Of(
                 "officer-foreign",
-                $"{person.Name}所在的{organisation.ShortName}不管辖{divisionNameOf(division)}，请选择当地或者上级机构的执法人员。"
+                $"{person.Name}所在的{organisation.ShortName}不管辖{divisionNameOf(division)}，请选择当地或上级机构的执法人员。"
             );
 
         if (organisation.Entrustment is { } entrustment && !entrustment.HoldsOn(day))
@@ -72,6 +72,6 @@ internal static class EnforcementStanding
                 ),
             };
         }
-        return why ?? Refusal.Of("certificate-missing", $"{person.Name}没有登记执法证，不具备执法资格，请另选人员或者先登记证件。");
+        return why ?? Refusal.Of("certificate-missing", $"{person.Name}未登记执法证，不具备执法资格，请另选人员或先登记证件。");
     }
 }

@@ -14,7 +14,7 @@ internal static class EntrustmentForm
         if (form.Kind is OrganisationKind.Bureau or OrganisationKind.Branch)
             faults.Add("entrusted", "生态环境局和分局是行政机关及其派出机构，无需登记委托。");
         if (parent is not { Kind: OrganisationKind.Bureau or OrganisationKind.Branch, Closed: false })
-            faults.Add("parentId", "请把上级机构选为作出委托的生态环境局或分局。受委托组织不得再委托（行政处罚法第二十条）。");
+            faults.Add("parentId", "请将上级机构选为作出委托的生态环境局或分局。受委托组织不得再委托（行政处罚法第二十条）。");
         if (!form.Qualified)
             faults.Add("qualified", "只能委托符合行政处罚法第二十一条条件的组织。请核实后确认。");
         if (string.IsNullOrEmpty(form.EntrustmentNumber))

@@ -15,7 +15,7 @@ internal sealed class HeadCountSet(RegistryDb db, IWorkplaces workplaces, IAssig
         Dimensions = [Dimension.SingleValued<Row>("unit", "所在机构", row => row.Unit)],
         Measures =
         [
-            Measure.Over<Row>(Aggregate.Sum, "average", "平均在岗人数", "人", "在岗且执法证有效（借出、未复训失效的不算）的人日 ÷ 这段时间的日数", row =>
+            Measure.Over<Row>(Aggregate.Sum, "average", "平均在岗人数", "人", "在岗且执法证有效（借出、未复训失效的不算）的人日 ÷ 该时段的日数", row =>
                 (decimal)row.Days / row.Asked
             ),
             Measure.Over<Row>(Aggregate.Sum, "days", "在岗人日", "人日", "每人在岗且执法证有效（借出、未复训失效的不算）的日数之和", row => row.Days),

@@ -9,7 +9,7 @@ internal static class LastDay
     /// <summary>Describes the effect of the last day to the user who enters it.</summary>
     public static string DescribeEffect(DateOnly day, DateOnly today) =>
         (day < today ? "此人从现在起不能登录" : $"{BeijingTime.InChinese(day)}之后此人不能登录")
-        + "，岗位、会话和令牌随之失效，未办完的事会提醒其负责人。手机里没有传回的记录请先传回或者导出。日期填错了，改正后岗位即恢复。";
+        + "，岗位、会话和令牌随之失效，未办结的事项将提醒其负责人。手机中未上传的记录请先上传或导出。如日期有误，改正后岗位即恢复。";
 
     /// <summary>Deletes the person's sessions and tokens before a past last day is changed: the posts come back, but the sessions and tokens that ended with
     /// them must not.</summary>

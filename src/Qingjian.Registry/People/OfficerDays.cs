@@ -29,11 +29,11 @@ internal sealed class OfficerDays(RegistryDb db, SignInDb signIn, IDivisions div
         Hindrance? FindHindrance(string id, string division, DateOnly day)
         {
             if (!people.TryGetValue(id, out var person))
-                return new(HindranceKind.Left, "抽中的人员已经不在人员名册里");
+                return new(HindranceKind.Left, "抽中的人员已经不在人员名册中");
             if (person.LeftOn is { } left && day > left)
                 return new(HindranceKind.Left, $"{person.Name}已于{BeijingTime.InChinese(left)}离岗");
             if ((disabled.Contains(id) && disabled[id].All(off => off)) || (postEnds.Contains(id) && postEnds[id].All(until => until < day)))
-                return new(HindranceKind.Left, $"{person.Name}的账号已停用或者岗位已结束");
+                return new(HindranceKind.Left, $"{person.Name}的账号已停用或岗位已结束");
             if (
                 !EnforcementStanding
                     .Decide(person, units[person.OrganisationId], certificatesByPerson[id], day, division, divisions.NameOf, 0)

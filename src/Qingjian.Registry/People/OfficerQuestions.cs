@@ -12,7 +12,7 @@ internal sealed class OfficerQuestions(RegistryDb db, SignInDb signIn, IDivision
     public async Task<Outcome<Officer>> MayEnforceAt(string personId, DateTimeOffset instant, string division, CancellationToken ct)
     {
         if (await QueryVisible(db.People, division).SingleOrDefaultAsync(p => p.Id == personId, ct) is not { } person)
-            return Refusal.Of("officer-unknown", "没有找到该执法人员，或其不在您的管辖范围内，请重新选择。");
+            return Refusal.Of("officer-unknown", "未找到该执法人员，或其不在您的管辖范围内，请重新选择。");
         var organisation = await QueryVisible(db.Organisations, division).SingleAsync(o => o.Id == person.OrganisationId, ct);
         var certificates = await QueryVisible(db.Certificates, division).Where(c => c.PersonId == personId).ToListAsync(ct);
         return EnforcementStanding.Decide(

@@ -50,7 +50,7 @@ internal static class OrganisationActions
             MaxLength = 100,
             Optional = true,
             Picker = Picker.Government,
-            Hint = "本级人民政府；市局的分局写市政府，也可以写所在地的县区政府（行政复议法第二十四条）。"
+            Hint = "本级人民政府；市局的分局写市政府，也可以写所在地的区县政府（行政复议法第二十四条）。"
         )]
         public string? ReviewBody { get; init; }
 

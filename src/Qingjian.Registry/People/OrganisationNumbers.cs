@@ -33,7 +33,7 @@ internal static class OrganisationNumbers
         if (await FindAgency(id, db, ct) is not { } agency)
             return Refusal.NotFound;
         if (agency.DocumentPrefix.Length == 0)
-            return Refusal.Of("no-prefix", $"{agency.Name}还没有文书字头。请先填写并保存，再登记已用的文号。");
+            return Refusal.Of("no-prefix", $"{agency.Name}尚无文书字头。请先填写并保存，再登记已用的文号。");
         if (await book.SaveEntries(db, agency, request.Series, ct) is { } why)
             return why;
         await db.Commit(new AuditRecord("organisation.numbers", "organisation", id, $"登记{agency.Name}今年已用的文号").AddEvidence("config", request), ct);

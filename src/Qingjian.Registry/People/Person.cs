@@ -33,7 +33,7 @@ internal sealed class Person : IDivisionScoped, IVersioned, IKeepsHistory
     public LegalStanding? LegalStanding { get; set; }
 
     /// <summary>Number of the person's certificate, or evidence of earlier work.</summary>
-    [FormField("证书编号或者从业证明", MaxLength = 100, Optional = true)]
+    [FormField("证书编号或从业证明", MaxLength = 100, Optional = true)]
     public string? LegalProof { get; set; }
 
     /// <summary>Last day on post; null while on post.</summary>

@@ -13,7 +13,7 @@ internal static class PersonActions
         [FormField("单位")] string OrganisationId,
         [FormField<Person>(Optional = true)] string? JobTitle,
         [FormField<Person>(Optional = true)] string? Phone,
-        [FormField("离岗日期", Optional = true, Hint = "在岗的不填。填最后一个工作日，此后不能登录和承办；手机里的记录请先传回。有误的可以改正。")]
+        [FormField("离岗日期", Optional = true, Hint = "在岗的无需填写。填最后一个工作日，此后不能登录和承办；手机中的记录请先传回。有误的可以改正。")]
             DateOnly? LeftOn,
         long Version
     )
@@ -164,7 +164,7 @@ internal static class PersonActions
             person.LegalStanding = standing;
             person.LegalProof = standing == LegalStanding.Unqualified ? null : form.LegalProof ?? "";
             if (person.LegalProof is "")
-                faults.Add("legalProof", "请填写证书编号或者从业证明。");
+                faults.Add("legalProof", "请填写证书编号或从业证明。");
         }
         if (await db.Organisations.SingleOrDefaultAsync(o => o.Id == form.OrganisationId && !o.Closed, ct) is { } organisation)
             (person.OrganisationId, person.Division) = (organisation.Id, organisation.Division);

@@ -48,7 +48,7 @@ internal sealed class FetchTiles : IDisposable
     /// <summary>The result of a fetch: a picture, no tile at that position, or a failure because the service refused or did not respond.</summary>
     internal sealed record Tile(byte[]? Picture, string Type, bool Failed)
     {
-        public static readonly Tile None = new(Picture: null, "", Failed: false) { Why = "地图服务有答复，但没有这一张。请核对地址、投影和级别。" };
+        public static readonly Tile None = new(Picture: null, "", Failed: false) { Why = "地图服务有答复，但未返回该图块。请核对地址、投影和级别。" };
 
         /// <summary>Why there is no picture, in Chinese and without the key.</summary>
         public string Why { get; init; } = "";
@@ -140,7 +140,7 @@ internal sealed class FetchTiles : IDisposable
             return Tile.Failure(
                 fault.InnerException is RefusedAddressException refusedAddress
                     ? $"{refusedAddress.Message}。"
-                    : "服务器连不上地图服务。请核对地址，并确认服务器能访问它；天地图需要访问互联网。"
+                    : "服务器无法连接地图服务。请核对地址，并确认服务器能访问该服务；天地图需要访问互联网。"
             );
         }
     }

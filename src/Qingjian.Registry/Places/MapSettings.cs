@@ -5,7 +5,7 @@ namespace Qingjian.Registry.Places;
 
 internal enum BaseMapKind
 {
-    [Label("不用底图")]
+    [Label("不使用底图")]
     None,
 
     [Label("天地图")]
@@ -112,7 +112,7 @@ internal static class MapSettings
         return await settingsStore.Save(MapOptions.Setting, change, ct);
     }
 
-    private static string DescribeMaps(List<BaseMapOptions> maps) => maps is [var map, ..] ? $"{map.Name}（{new Uri(map.Address).Authority}）" : "不用底图";
+    private static string DescribeMaps(List<BaseMapOptions> maps) => maps is [var map, ..] ? $"{map.Name}（{new Uri(map.Address).Authority}）" : "不使用底图";
 
     private static Outcome<List<BaseMapOptions>> BuildMaps(Choice choice, MapOptions current)
     {
@@ -173,11 +173,11 @@ internal static class MapSettings
             { Name.Length: 0 or > 30 } => Refusal.OfField("base-map-name", "name", "请填写底图的名称，最多 30 个字。"),
             _ when !IsValidAddress(map.Address) => Refusal.OfField("base-map-address", "address", template),
             { Names.Length: > 0 } when !IsValidAddress(map.Names) => Refusal.OfField("base-map-address", "names", template),
-            { Key.Length: > MaxTextLength } => Refusal.OfField("base-map-key", "key", "密钥太长，请核对后重新粘贴。"),
+            { Key.Length: > MaxTextLength } => Refusal.OfField("base-map-key", "key", "密钥过长，请核对后重新粘贴。"),
             { Key.Length: 0 } when (map.Address + map.Names).Contains("{key}", StringComparison.Ordinal) => Refusal.OfField(
                 "base-map-key",
                 "key",
-                "地址里有 {key}，请填写密钥。改了地址的，密钥要重新填写。"
+                "地址中有 {key}，请填写密钥。修改地址后须重新填写密钥。"
             ),
             { Projection: not (BaseMapOptions.WebMercator or BaseMapOptions.Degrees) } => Refusal.OfField("base-map-projection", "projection", "请选择投影。"),
             _ when map.FirstLevel < 0 || map.LastLevel > 22 || map.FirstLevel > map.LastLevel || map.LevelShift is < -22 or > 22 => Refusal.OfField(
@@ -202,6 +202,6 @@ internal static class MapSettings
         var tile = await tiles.FetchUncached(map, map.Address, level, column, row, ct);
         return tile.Picture is { } picture
             ? new Tried($"data:{tile.Type};base64,{Convert.ToBase64String(picture)}")
-            : Refusal.Of("base-map-untried", $"没有取到底图：{tile.Why}");
+            : Refusal.Of("base-map-untried", $"未获取到底图：{tile.Why}");
     }
 }

@@ -46,7 +46,7 @@ internal static class PlaceEndpoints
     private static Outcome<ContentHttpResult> GetRegionBorders(string code, Borders borders, Divisions divisions) =>
         borders.BuildGeoJson(code) is { } found
             ? TypedResults.Text(found, "application/geo+json")
-            : Refusal.Of("no-border", $"没有载入{divisions.NameOf(code)}的边界，地图上只显示点位。").WithStatus(404);
+            : Refusal.Of("no-border", $"未载入{divisions.NameOf(code)}的边界，地图上只显示点位。").WithStatus(404);
 
     private static Ok<List<StableIndustry>> ListIndustries(Divisions divisions) =>
         TypedResults.Ok(divisions.Industries.All.Select(i => new StableIndustry(i.Code, i.Name, i.Parent, i.Level)).ToList());

@@ -47,14 +47,14 @@ internal sealed partial class PlaceReader(Divisions divisions, IEnumerable<(stri
             return byName.Fitting.Count > 0
                 ? byName with
                 {
-                    Why = $"现行区划里没有代码{digits}，已按名称确定。{byName.Why}",
+                    Why = $"现行区划中没有代码{digits}，已按名称确定。{byName.Why}",
                 }
-                : new([], $"现行区划里没有代码{digits}；区划调整过的，请填写现在的名称或者代码。");
+                : new([], $"现行区划中没有代码{digits}；如区划调整过，请填写现行的名称或代码。");
         if (!IsInScope(byCode, scope))
             return ReportOutsideArea(byCode);
         if (byName.Fitting.Count > 0 && !byName.Fitting.Any(one => AreNested(one, byCode)))
-            return new([byCode, .. byName.Fitting], "的代码和名称不是同一个地方。");
-        return new([byCode], byCode.Code == digits ? null : $"区划表里没有代码{digits}，按它的前{byCode.Code.Length}位确定。");
+            return new([byCode, .. byName.Fitting], "的代码和名称不属于同一地区。");
+        return new([byCode], byCode.Code == digits ? null : $"区划表中没有代码{digits}，按其前{byCode.Code.Length}位确定。");
     }
 
     private PlaceReading ReadByName(string typed, string text, string scope)
@@ -68,7 +68,7 @@ internal sealed partial class PlaceReader(Divisions divisions, IEnumerable<(stri
         )
             all.AddRange(MatchTownships(text, 0, scopeDivision).Where(town => town.Form != Form.Bare || town.End == text.Length));
         if (all.Count == 0)
-            return new([], $"没有“{typed}”这个行政区划，请填写县（市、区）的全称、6位县级代码或者9位乡镇代码。");
+            return new([], $"未找到行政区划“{typed}”，请填写县（市、区）的全称、6位县级代码或9位乡镇代码。");
         var best = all.GroupBy(match => (-match.End, match.Cost)).MinBy(same => same.Key)!.DistinctBy(match => match.Division.Code).ToList();
         // A development zone may stand in the table as a county and as its one township.
         if (best.Exists(match => match.Division.Level != "township" && IsInScope(match.Division, scope)))
@@ -79,18 +79,18 @@ internal sealed partial class PlaceReader(Divisions divisions, IEnumerable<(stri
             return ReportOutsideArea(best[0].Division);
         var fitting = inScope.ConvertAll(match => match.Division);
         if (fitting.Count > 1)
-            return new([.. fitting.Take(MaxOptions)], "有几个同名的地方。");
+            return new([.. fitting.Take(MaxOptions)], "存在多个同名地区。");
         var found = fitting[0];
         if (rest.Length == 0 || rest is "本级" or "市本级" or "市直" or "市辖区")
-            return new(fitting, inScope[0].Form == Form.Former ? $"是{found.Name}的旧称或者别称。" : null);
+            return new(fitting, inScope[0].Form == Form.Former ? $"是{found.Name}的旧称或别称。" : null);
         if (divisions.ListParts(found.Code).Any(part => part.Level != "township" && part.Code.Length == 6))
             return new([], $"{found.Name}没有“{rest}”，请核对县（市、区）的名称。");
         var others = MatchNameChains(rest, 0, above: null, 0, 0)
             .Where(match => IsInScope(match.Division, scope) && match.Form == Form.Full)
             .Select(match => match.Division);
         return others.Where(other => !AreNested(other, found)).Distinct().ToList() is { Count: > 0 } otherPlaces
-            ? new([found, .. otherPlaces], "写了不止一个地方。")
-            : new(fitting, $"后面的“{rest}”不在区划表里，只记到{found.Name}。");
+            ? new([found, .. otherPlaces], "填写了多个地区。")
+            : new(fitting, $"后面的“{rest}”不在区划表中，仅记录到{found.Name}。");
     }
 
     private PlaceReading ReportOutsideArea(Division division) => new([], $"{divisions.NameOf(division.Code)}不在您的管辖范围内。") { Elsewhere = division };

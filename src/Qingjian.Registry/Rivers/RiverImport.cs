@@ -28,13 +28,13 @@ internal sealed class RiverImport(RegistryDb db, IDivisions divisions, LiveSigna
             {
                 Also = ["编码", "河段代码", "HYRIV_ID", "reach_id", "id", "code"],
             },
-            new(Water, "河流、沟渠或者水库的名称。", Example: "演示河", Width: 18) { Also = ["河流名称", "河名", "水体", "名称", "name", "river"] },
-            new(Next, "流入哪一段；流出本图的填0。", Example: "DS-03", Width: 16) { Also = ["下游河段", "流入河段", "NEXT_DOWN", "next", "to"] },
-            new(Line, "先经度后纬度，逗号隔开各点；地图文件自带。按CGCS2000或者WGS-84。", Required: true, Example: "110.1 33.8, 110.2 33.7", Width: 50)
+            new(Water, "河流、沟渠或水库的名称。", Example: "演示河", Width: 18) { Also = ["河流名称", "河名", "水体", "名称", "name", "river"] },
+            new(Next, "流入的河段；流出本图的填0。", Example: "DS-03", Width: 16) { Also = ["下游河段", "流入河段", "NEXT_DOWN", "next", "to"] },
+            new(Line, "先经度后纬度，逗号隔开各点；地图文件自带。按CGCS2000或WGS-84。", Required: true, Example: "110.1 33.8, 110.2 33.7", Width: 50)
             {
                 Also = ["坐标", "线", "走向", "中心线", "WKT", "geometry", "the_geom"],
             },
-            new(Credit, "公开数据请写明制作者和许可；整份清单相同的，可以统一填写。", Width: 30) { Also = ["来源", "数据出处", "source", "attribution"] },
+            new(Credit, "公开数据请填写制作者和许可；整份清单相同的，可以统一填写。", Width: 30) { Also = ["来源", "数据出处", "source", "attribution"] },
         ]);
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
@@ -56,7 +56,7 @@ internal sealed class RiverImport(RegistryDb db, IDivisions divisions, LiveSigna
             // Public data use 0 for a reach that has no next reach.
             var next = (cells.Optional(Next) ?? stored?.Next) is { } typed and not "0" ? typed : null;
             if (next == code)
-                cells.AddFault(Next, "河段不能流入自己，请填写下游那一段的编码。");
+                cells.AddFault(Next, "河段不能流入自身，请填写下游河段的编码。");
             var name = $"{cells.Text(Water)} {code}".Trim();
             var line = cells.ReadShape(Line, name, area: false, divisions, db.Caller.Division) is { } shape ? Outline.ToCorners(shape) : [];
             var imported = new RiverReach
@@ -77,7 +77,7 @@ internal sealed class RiverImport(RegistryDb db, IDivisions divisions, LiveSigna
                     .Where(change => change.From != change.To),
             ];
             if (differences.Count > 0 && !changes)
-                cells.AddFault(Code, $"河段{code}已经登记，内容不同；要按文件更改，请勾选“更改已登记的内容”。");
+                cells.AddFault(Code, $"河段{code}已经登记，内容不同；如需按文件更改，请勾选“更改已登记的内容”。");
             return cells.ToCheckedRow(Titles, () => UpdateReach(stored.Id, imported, ct)) with { Changes = differences };
         }
     }

@@ -12,9 +12,9 @@ internal static class Upstream
 
     /// <summary>The stretches upstream of the centre of a ring, no farther than its radius; refused where no river is near.</summary>
     public static Outcome<IReadOnlyDictionary<string, RiverNetwork.Stretch>> FindStretches(Reach reach, RiverNetwork rivers) =>
-        reach.Metres is not { } metres ? Refusal.OfField("river-middle", "river", "沿河上游从一个点算起，请点选圆心，不要画区域。")
+        reach.Metres is not { } metres ? Refusal.OfField("river-middle", "river", "沿河上游从一个点起算，请点选圆心，请勿绘制区域。")
         : rivers.FindSpot(reach.Middle) is { } spot ? rivers.FindUpstream(spot, metres)
-        : Refusal.OfField("river-none", "river", $"圆心周围{RiverNetwork.MaxOffsetMetres / 1000}公里内没有登记的河段，请点选河边的位置，或者先导入河段。");
+        : Refusal.OfField("river-none", "river", $"圆心周围{RiverNetwork.MaxOffsetMetres / 1000}公里内没有登记的河段，请点选河边的位置，或先导入河段。");
 
     /// <summary>For each enterprise that discharges into the stretches, its outlet nearest to the place, with the outlet's coordinate.</summary>
     public static async Task<IReadOnlyDictionary<string, (Mouth Mouth, Coordinates At)>> FindOutlets(

@@ -11,10 +11,10 @@ internal static class ApplyStandard
     /// <param name="OutletIds">Outlets of one medium.</param>
     internal sealed record Request(
         IReadOnlyList<string> OutletIds,
-        [FormField("执行标准", Hint = "列表里没有的标准，请法制审核人员先导入。")] string StandardNo,
+        [FormField("执行标准", Hint = "列表中没有的标准，请法制审核人员先导入。")] string StandardNo,
         [FormField("标准类别")] string Category,
         [FormField("新建或现有")] UnitAge Units,
-        [FormField("起始日期", Hint = "已填为最早收到数据的一天，请按排污许可证核对。")] DateOnly From
+        [FormField("起始日期", Hint = "已填为最早收到数据的日期，请按排污许可证核对。")] DateOnly From
     );
 
     /// <param name="Outlets">Outlets that changed.</param>
@@ -46,7 +46,7 @@ internal static class ApplyStandard
             return Refusal.OfField(
                 "standard-overlaps",
                 "category",
-                $"排放口{conflicting.Code} {conflicting.Name}在这段时间已经登记了{standard.StandardNo}，类别、新建或现有、终止日期与这里不同；请在它的档案里修改。"
+                $"排放口{conflicting.Code} {conflicting.Name}在该时段已经登记了{standard.StandardNo}，类别、新建或现有、终止日期与此处不同；请在其档案中修改。"
             );
         List<AuditRecord> audits = [];
         foreach (var outlet in outlets.Where(o => !existing[o.Id].Any(s => s.From <= standard.From)))
@@ -66,7 +66,7 @@ internal static class ApplyStandard
             );
         }
         if (audits.Count == 0)
-            return Refusal.OfField("standard-held", "from", "所选排放口在这一天已经执行这个标准；其中没有限值的因子，请在档案里登记许可限值。");
+            return Refusal.OfField("standard-held", "from", "所选排放口在该日已经执行该标准；其中没有限值的因子，请在档案中登记许可限值。");
         await db.CommitAll(audits, ct);
         return new Applied(audits.Count);
     }

@@ -38,10 +38,10 @@ internal static class CompleteFromRecords
     private static async Task<Outcome<Answer>> Handle(Request request, RegistryDb db, CancellationToken ct)
     {
         if (request.Ids.Count is 0 or > MaxSources)
-            return Refusal.OfField("ids", "ids", $"一次请选 1 到 {MaxSources} 家企业。");
+            return Refusal.OfField("ids", "ids", $"一次请选择 1 到 {MaxSources} 家企业。");
         var offersBySource = await LoadMissingDetails(request.Ids, db, ct);
         if (offersBySource.Count == 0)
-            return Refusal.Of("nothing-recorded", "所选企业的笔录里没有档案缺少的地址或者法定代表人，可能已经补全。请刷新列表。");
+            return Refusal.Of("nothing-recorded", "所选企业的笔录中没有档案缺少的地址或法定代表人，可能已经补全。请刷新列表。");
         foreach (var offers in offersBySource)
             await SourceOffer.AcceptOffers(await db.Enterprises.SingleAsync(source => source.Id == offers.Key, ct), [.. offers], db, ct);
         return new Answer(offersBySource.Count);

@@ -69,7 +69,7 @@ internal sealed class Enterprise : IDivisionScoped, IVersioned, IKeepsHistory, I
 
     /// <summary>Refuses changes to a file that was merged into another; null for a file that was not.</summary>
     public Refusal? CheckNotMerged() =>
-        MergedInto is null ? null : Refusal.Of("source-merged", $"“{Name}”的档案已经并入另一家，不能再更改；请刷新页面，打开留下的档案。");
+        MergedInto is null ? null : Refusal.Of("source-merged", $"“{Name}”的档案已经并入另一家，不能再更改；请刷新页面，打开保留的档案。");
 
     /// <summary>The source's former names and the search texts of the files merged into it, each preceded by a blank.</summary>
     [JsonIgnore]

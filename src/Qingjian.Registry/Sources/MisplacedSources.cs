@@ -86,10 +86,10 @@ internal sealed class MisplacedSources(RegistryDb db, Divisions divisions)
     )
     {
         if (request.Ids.Count is 0 or > MaxSources)
-            return Refusal.OfField("ids", "ids", $"一次请选 1 到 {MaxSources} 家企业。");
+            return Refusal.OfField("ids", "ids", $"一次请选择 1 到 {MaxSources} 家企业。");
         var rows = (await misplaced.ListMisplaced(new(), ct)).FindAll(row => request.Ids.Contains(row.Id));
         if (rows.Count == 0)
-            return Refusal.Of("none-misplaced", "所选企业已经不用核对，请刷新列表。");
+            return Refusal.Of("none-misplaced", "所选企业已经无需核对，请刷新列表。");
         if (!request.Keep && rows.Find(row => !DivisionPaths.Contains(db.Caller.DivisionCode, row.Found)) is { } outsideArea)
             return Refusal.Of("beyond-area", $"{outsideArea.Name}的坐标在{outsideArea.FoundName}，不在您的管辖范围内，请交上一级办理。");
         foreach (var row in rows)
@@ -100,7 +100,7 @@ internal sealed class MisplacedSources(RegistryDb db, Divisions divisions)
             else
                 source.Division = row.Found;
             await move.ApplyDivisionChange(row.Division, source, ct);
-            var title = request.Keep ? $"核实企业{row.Name}仍属{row.DivisionName}" : $"按坐标把企业{row.Name}由{row.DivisionName}改到{row.FoundName}";
+            var title = request.Keep ? $"核实企业{row.Name}仍属{row.DivisionName}" : $"按坐标将企业{row.Name}由{row.DivisionName}改到{row.FoundName}";
             await db.Commit(new AuditRecord("source.edit", "source", row.Id, title).Publish(new SourceChanged(row.Id, OutletId: null, MonitorId: null)), ct);
             await stations.RefreshOf(row.Id, ct);
         }

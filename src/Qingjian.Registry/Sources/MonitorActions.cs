@@ -17,7 +17,7 @@ internal static class MonitorActions
         IReadOnlyList<string>? Codes,
         [FormField("用途")] bool Record,
         [FormField("起始日期")] DateOnly From,
-        [FormField("终止日期", Optional = true, Hint = "不填为长期。")] DateOnly? Until,
+        [FormField("终止日期", Optional = true, Hint = "不填默认为长期。")] DateOnly? Until,
         long Version
     );
 
@@ -92,7 +92,7 @@ internal static class MonitorActions
         var form = MonitorCheck.Check(request, isNew: false, faults, notes);
         await CheckDuplicateMn(form, row.Id, stations, db, faults, ct);
         if (form.SuccessorId == row.Id)
-            faults.Add("successorId", "设备不能由自己接替。");
+            faults.Add("successorId", "设备不能由自身接替。");
         else if (form.SuccessorId is { } successor && !await db.Monitors.AnyAsync(m => m.Id == successor && m.EnterpriseId == row.EnterpriseId, ct))
             faults.Add("successorId", "接替设备须是同一企业已登记的设备。");
         if (faults.Join() is { } refusal)
@@ -222,7 +222,7 @@ internal static class MonitorActions
         if (successor is null || (next is null && laterBindings.Count > 0))
         {
             if (binding.Record && laterBindings.Count == 0)
-                notes.Add(new(field, "此后没有设备接替这项绑定，不再判定，也不会有断线督办；仍需监测的，请绑定新设备。"));
+                notes.Add(new(field, "此后没有设备接替该项绑定，不再判定，也不会有断线督办；如仍需监测，请绑定新设备。"));
             return;
         }
         var spares = await db.Bindings.Where(b => b.MonitorId == successor.Id && b.OutletId == binding.OutletId && !b.Record).ToListAsync(ct);
@@ -301,9 +301,9 @@ internal static class MonitorActions
             if (!sharesFactors || exceptIds?.Contains(other.Id) == true)
                 continue;
             if (other.MonitorId == binding.MonitorId)
-                faults.Add(field, $"该设备在这段时间已绑定了排放口（自{other.From:yyyy-MM-dd}起），请先终止前一绑定。");
+                faults.Add(field, $"该设备在该时段已绑定了排放口（自{other.From:yyyy-MM-dd}起），请先终止前一绑定。");
             else if (binding.Record)
-                faults.Add(field, $"{outlet.Code}在这段时间已有主用数采仪（自{other.From:yyyy-MM-dd}起），请先终止前一绑定，或者登记为备用。");
+                faults.Add(field, $"{outlet.Code}在该时段已有主用数采仪（自{other.From:yyyy-MM-dd}起），请先终止前一绑定，或登记为备用。");
         }
     }
 

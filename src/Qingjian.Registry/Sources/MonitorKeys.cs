@@ -84,7 +84,7 @@ internal sealed class MonitorKeys(RegistryDb db, SecretBox secrets, StationSnaps
             return false;
         RetireKey(row, before);
         row.SealedKeyBefore = null;
-        return await TryCommit(row, "monitor.key.retire", $"数采仪{row.Mn}已用新密钥上报，停用上一把密钥", ct);
+        return await TryCommit(row, "monitor.key.retire", $"数采仪{row.Mn}已用新密钥上报，停用原密钥", ct);
     }
 
     // The key before stays good until the logger has changed over.

@@ -56,7 +56,7 @@ internal static class OutletActions
         List<Refusal> faults = [];
         List<FormNote> notes = [];
         if (request.Medium != row.Medium)
-            faults.Add("medium", "介质不能更改：历史数据依它解释。请关闭此排放口，另行登记。");
+            faults.Add("medium", "介质不能更改：历史数据以其为依据。请关闭此排放口，另行登记。");
         var form = checks.Check(request, row.Division, db.Today, faults, notes);
         await CheckDuplicateCode(form, row.EnterpriseId!, row.Id, db, faults, ct);
         if (faults.Join() is { } refusal)

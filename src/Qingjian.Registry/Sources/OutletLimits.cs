@@ -22,7 +22,7 @@ internal sealed class OutletLimits(RegistryDb db, DutiesCheck checks, ISourceRul
             return Refusal.OfField(
                 "standard-overlaps",
                 "category",
-                $"这个排放口当天执行{standardNo}的“{other.Category}”一类。登记有误的，请在按它判定的结果上“改选执行标准”。"
+                $"该排放口当天执行{standardNo}的“{other.Category}”一类。如登记有误，请在据此判定的结果上“改选执行标准”。"
             );
         // A standard that is registered from a later day keeps its days, and this one ends before them.
         var until = registered.Where(each => each.From > firstDay).Min(each => (DateOnly?)each.From.AddDays(-1)) ?? replacedDays?.Until;
@@ -83,16 +83,16 @@ internal sealed class OutletLimits(RegistryDb db, DutiesCheck checks, ISourceRul
     private async Task<Outcome<Outlet>> FindOrCreateOutlet(SampledOutlet place, CancellationToken ct)
     {
         if (await db.Enterprises.AsNoTracking().FirstOrDefaultAsync(each => each.Id == place.EnterpriseId, ct) is not { } enterprise)
-            return Refusal.Of("limit-enterprise", "这家企业不在本岗位的辖区内，请由主管它的单位登记限值。");
+            return Refusal.Of("limit-enterprise", "该企业不在本岗位的辖区内，请由其主管单位登记限值。");
         var outlets = await db.Outlets.Where(each => each.EnterpriseId == enterprise.Id && each.Medium == place.Medium).ToListAsync(ct);
         var name = place.Point.Length == 0 ? "采样点" : string.Concat(place.Point.EnumerateRunes().Take(MaxNameLength));
         if (outlets.Find(each => place.OutletId is null ? each.Name == name : each.Id == place.OutletId) is { } found)
             return db.Caller.May(Permission.EditSources) || !await db.Bindings.AnyAsync(binding => binding.OutletId == found.Id, ct)
                 ? found
-                : Refusal.Of("limit-monitored", "这个排放口装有自动监测设备，它的限值也用于判定自动监测数据，请由负责自动监控的人员登记。");
+                : Refusal.Of("limit-monitored", "该排放口装有自动监测设备，其限值也用于判定自动监测数据，请由负责自动监控的人员登记。");
         var codes = OutletNames.ListProvisionalCodes(place.Medium);
         if (place.OutletId is not null || codes.Except(outlets.Select(each => each.Code)).FirstOrDefault() is not { } code)
-            return Refusal.OfField("limit-outlet", "outletId", "请选择这家企业已经登记的排放口。");
+            return Refusal.OfField("limit-outlet", "outletId", "请选择该企业已经登记的排放口。");
         return new Outlet
         {
             Id = NewId.Make(),

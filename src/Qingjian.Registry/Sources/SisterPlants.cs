@@ -6,7 +6,7 @@ namespace Qingjian.Registry.Sources;
 internal static class SisterPlants
 {
     /// <summary>Tells the user how to declare that the source is another plant.</summary>
-    public const string AnotherPlantHint = "如果是同一单位的另一个厂区，请填写它自己的排污许可证编号，或者写明不同的名称和地址。";
+    public const string AnotherPlantHint = "如果是同一单位的另一个厂区，请填写该厂区的排污许可证编号，或写明不同的名称和地址。";
 
     /// <summary>The sources of a credit code in all areas.</summary>
     public static async Task<List<Enterprise>> LoadByCreditCode(string? code, RegistryDb db, CancellationToken ct) =>
@@ -41,7 +41,7 @@ internal static class SisterPlants
         }
         if (isNewToCode && others.Count > 0)
             notes.Add(
-                new("creditCode", $"作为同一单位的又一个厂区登记；{(visible.Count > 0 ? $"已有{Plants.DescribePlants(visible)}" : "其他厂区在别的地区")}。")
+                new("creditCode", $"作为同一单位的另一厂区登记；{(visible.Count > 0 ? $"已有{Plants.DescribePlants(visible)}" : "其他厂区在其他地区")}。")
             );
         if (visible.Find(e => e.LegalName.Length > 0)?.LegalName is not { } company)
             return form;

@@ -18,8 +18,8 @@ internal sealed class SourcesOpening(PaperLacks lacks, MisplacedSources misplace
                     "",
                     [
                         new(
-                            "还没有企业名单",
-                            "不在名单里的当事人也能办案；有了名单，工单、抽查和案件就能直接选到企业。",
+                            "尚无企业名单",
+                            "不在名单中的当事人也能办案；导入名单后，可在工单、抽查和案件中直接选择企业。",
                             "导入企业名单",
                             ImportPath,
                             Permission.KeepSources
@@ -31,8 +31,8 @@ internal sealed class SourcesOpening(PaperLacks lacks, MisplacedSources misplace
             ?
             [
                 new(
-                    $"核对区划：{count} 家只登记到市，或者坐标在别的县区",
-                    "区划决定哪个分局看得到这家企业。",
+                    $"核对区划：{count} 家只登记到市，或坐标在其他区县",
+                    "区划决定可查看该企业的分局。",
                     "核对区划",
                     "/sources/misplaced",
                     Permission.KeepSources
@@ -43,7 +43,7 @@ internal sealed class SourcesOpening(PaperLacks lacks, MisplacedSources misplace
             return [BuildPart($"{total} 家的文书信息都齐全", misplacedLacks)];
         var lack = new OpeningLack(
             $"{incomplete} 家的文书信息不全",
-            "告知书和决定书要写明当事人的名称、地址、法定代表人和信用代码；可以导出表格，填好后一次导入。",
+            "告知书和决定书须载明当事人的名称、地址、法定代表人和信用代码；可以导出表格，填好后一次导入。",
             "补全企业信息",
             "/sources/incomplete",
             Permission.KeepSources

@@ -246,7 +246,7 @@ internal sealed class CaseCover
         (part, member.Person) switch
         {
             (_, { LeftOn: { } left }) when left < day => "已离岗",
-            (CasePart.Investigation or CasePart.LegalReview, null) => "账号没有连到档案",
+            (CasePart.Investigation or CasePart.LegalReview, null) => "账号未关联档案",
             (CasePart.LegalReview, { LegalStanding: null }) => "资格未登记",
             (CasePart.LegalReview, { LegalStanding: LegalStanding.Unqualified }) => "没有资格",
             (CasePart.Investigation, { } person) => CheckCertificate(member, person, day) ?? member.Barred,

@@ -23,7 +23,7 @@ internal sealed class CaseTeams(
     [
         (CasePart.Dispatch, TrialStage.Clue, "须有执法负责人研判线索、派发检查。"),
         (CasePart.Investigation, TrialStage.Inspection, "检查和调查须有两名执法证有效的执法人员（行政处罚法第四十二条）。"),
-        (CasePart.Decision, TrialStage.Filing, "立案和处罚决定须由一名没有参与调查、审查的局领导批准。"),
+        (CasePart.Decision, TrialStage.Filing, "立案和处罚决定须由一名未参与调查、审查的局领导批准。"),
         (CasePart.Review, TrialStage.Review, "案件须由承办人以外的人员审查（生态环境行政处罚办法第三十八条）。"),
         (
             CasePart.LegalReview,
@@ -31,15 +31,15 @@ internal sealed class CaseTeams(
             "经过听证、罚款较大等案件须经法制审核。审核人不能是本案的承办人、审查人，并须登记资格（行政处罚法第五十八条）。"
         ),
         (CasePart.Hearing, TrialStage.Notice, "当事人要求听证的，由有法制审核岗位、不是本案调查人员的人组织（行政处罚法第六十四条）。"),
-        (CasePart.Discussion, TrialStage.Decision, "重大案件须有两名以上负责人集体讨论。请把副局长写进名单，岗位填“不开账号”即可。"),
+        (CasePart.Discussion, TrialStage.Decision, "重大案件须有两名以上负责人集体讨论。请将副局长列入名单，岗位填“不开账号”即可。"),
     ];
 
     // Work beside cases without which the opening cannot be finished.
     private static readonly (Permission Duty, string Title, string Why)[] NonCaseWork =
     [
-        (Permission.ManageMonitors, "没有人维护排放口和数采仪", "请给一人加上“监控中心”岗位，可以由执法人员兼任。"),
-        (Permission.ManageSettings, "还没有系统管理员", "服务器、备份和设置由系统管理员办理；登记在最高一级的机构。人手不够的，可以由局领导允许管理员兼任。"),
-        (Permission.ReadAudit, "还没有审计管理员", "审计记录只有审计管理员能查看；登记在最高一级的机构。人手不够的，可以由局领导允许管理员兼任。"),
+        (Permission.ManageMonitors, "无人维护排放口和数采仪", "请为一名人员添加“监控中心”岗位，可以由执法人员兼任。"),
+        (Permission.ManageSettings, "尚无系统管理员", "服务器、备份和设置由系统管理员办理；登记在最高一级的机构。如人员不足，可以由局领导允许管理员兼任。"),
+        (Permission.ReadAudit, "尚无审计管理员", "审计记录只有审计管理员能查看；登记在最高一级的机构。如人员不足，可以由局领导允许管理员兼任。"),
     ];
 
     public int WarningDays => options.Value.CertificateWarningDays;
@@ -190,7 +190,7 @@ internal sealed class CaseTeams(
                 )
                 : new OpeningLack(
                     $"{unapprovedHolder.Name}担任{part.Post}，待局领导批准",
-                    "局领导登录后在待办里批准，岗位才生效。",
+                    "局领导登录后在待办中批准，岗位才生效。",
                     "去批准",
                     SmallOffice.Page,
                     Permission.DecideCases
@@ -209,20 +209,28 @@ internal sealed class CaseTeams(
         // One post that awaits approval may be needed for two parts.
         lacks = [.. lacks.DistinctBy(lack => lack.Title)];
         if (best is { Missing: 0 } && units.FindAll(unit => unit.Missing > 0) is { Count: > 0 } others)
-            lacks.Add(new($"{others.Count}个单位还不能独立办案", $"{FormatUnitNames(others)}的案件有环节没有人。", "查看缺谁", Page, Permission.ManagePeople));
+            lacks.Add(
+                new(
+                    $"{others.Count}个单位还不能独立办案",
+                    $"{FormatUnitNames(others)}的案件有环节缺少办理人员。",
+                    "查看缺少的岗位",
+                    Page,
+                    Permission.ManagePeople
+                )
+            );
         if (units.Where(unit => unit.LastDay is not null).MinBy(unit => unit.LastDay) is { LastDay: { } last } firstToLapse)
             lacks.Add(
                 new(
                     $"{firstToLapse.ShortName}只能办案到{BeijingTime.InChinese(last)}",
-                    "此后有执法证到期或者有人离岗，人数不够。",
-                    "查看是谁",
+                    "此后有执法证到期或有人离岗，人数不足。",
+                    "查看人员",
                     Page,
                     Permission.ManagePeople
                 )
             );
         if (CountUnlinkedAccounts(roll, []) is > 0 and var unlinkedCount)
             lacks.Add(
-                new($"{unlinkedCount}个账号没有连到人员档案", "派给本人的任务到不了这些账号。", "关联人员", "/accounts?state=loose", Permission.ManagePeople)
+                new($"{unlinkedCount}个账号未关联人员档案", "派给本人的任务无法发送到这些账号。", "关联人员", "/accounts?state=loose", Permission.ManagePeople)
             );
         lacks.AddRange(await ListUnstaffedWork(roll, members, ct));
         var readyCount = units.Count(unit => unit.Missing == 0);

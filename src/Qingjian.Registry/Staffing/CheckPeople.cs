@@ -61,7 +61,7 @@ internal sealed class CheckPeople(StaffRoll roll, int warningDays)
         if (row.Number.Length > 0)
             cells.ReportStored(PeopleColumns.Number, row.Number);
         if (row.StoredCertificate is null)
-            cells.ReportFilled(PeopleColumns.ValidFrom, row.Certificate?.ValidFrom, "没有单独填写；有效期一格也没有起日的，从今天起算。");
+            cells.ReportFilled(PeopleColumns.ValidFrom, row.Certificate?.ValidFrom, "没有单独填写；有效期中也无起始日期的，从今天起算。");
         row.Read = cells.ToCheckedRow(new Dictionary<string, string>(), () => Task.FromResult<AuditRecord?>(null));
         var faults = row.Read.Faults;
         row.Remarks.InsertRange(0, faults.Select(fault => new PeopleRemark(PeopleRemarkKind.Fault, columns[fault.Column].Title, fault.Message, [])));
@@ -96,7 +96,7 @@ internal sealed class CheckPeople(StaffRoll roll, int warningDays)
         var nearest = units.OrderByDescending(unit => key.Intersect(unit.ShortName).Count() * 2 + key.Intersect(unit.Name).Count()).Take(UnitsOffered);
         row.AddFault(
             PeopleColumns.Unit,
-            key.Length == 0 ? "请填写单位。" : $"不能确定“{typed}”是哪个已登记的机构。请选择，或者先登记该机构。",
+            key.Length == 0 ? "请填写单位。" : $"不能确定“{typed}”是哪个已登记的机构。请选择，或先登记该机构。",
             nearest.Select(unit => new PeopleFix(unit.ShortName, unit.Name))
         );
         return null;
@@ -125,9 +125,9 @@ internal sealed class CheckPeople(StaffRoll roll, int warningDays)
             row.AddDoubt(PeopleColumns.LeftOn, LastDay.DescribeEffect(day, roll.Today));
         if (stored is null)
             return person;
-        row.Note(PeopleColumns.Name, "名录里已有此人，并入原档案。");
+        row.Note(PeopleColumns.Name, "名录中已有此人，并入原档案。");
         if (stored.LeftOn < roll.Today && last != stored.LeftOn)
-            row.AddFault(PeopleColumns.Name, $"档案登记此人已于{BeijingTime.InChinese(stored.LeftOn.Value)}离岗。重新上岗的，请先在其档案中清除离岗日期。");
+            row.AddFault(PeopleColumns.Name, $"档案登记此人已于{BeijingTime.InChinese(stored.LeftOn.Value)}离岗。如重新上岗，请先在其档案中清除离岗日期。");
         if (stored.OrganisationId != person.OrganisationId)
             row.AddDoubt(PeopleColumns.Unit, $"单位由{roll.Units[stored.OrganisationId].ShortName}改为{row.Unit!.ShortName}；原来的岗位请到“账号与岗位”结束。");
         if (stored.JobTitle.Length > 0 && stored.JobTitle != person.JobTitle)
@@ -144,7 +144,7 @@ internal sealed class CheckPeople(StaffRoll roll, int warningDays)
         else if (UserInput.Flag(number) is null)
             (person.LegalStanding, person.LegalProof) = (LegalStanding.Certified, number);
         else if (UserInput.Flag(work) == true)
-            row.AddFault(PeopleColumns.LegalWork, "请写明证明的名称，如任命文件的文号。");
+            row.AddFault(PeopleColumns.LegalWork, "请填写证明的名称，如任命文件的文号。");
         else if (UserInput.Flag(work) is null && person.LegalStanding != LegalStanding.Certified)
             (person.LegalStanding, person.LegalProof) = (LegalStanding.Experienced, work);
     }
@@ -155,13 +155,13 @@ internal sealed class CheckPeople(StaffRoll roll, int warningDays)
         if (row.Number.Length == 0)
         {
             if (to is not null)
-                cells.AddFault(PeopleColumns.Number, "填了有效期，请再填写执法证号。");
+                cells.AddFault(PeopleColumns.Number, "已填写有效期，请同时填写执法证号。");
             return null;
         }
         var stored = row.StoredCertificate;
         if ((to ?? stored?.ValidTo) is not { } last)
         {
-            cells.AddFault(PeopleColumns.ValidTo, "填了执法证号，请再填写有效期的最后一天。");
+            cells.AddFault(PeopleColumns.ValidTo, "已填写执法证号，请同时填写有效期的最后一天。");
             return null;
         }
         var typed = cells.Text(PeopleColumns.ValidTo);
@@ -171,7 +171,7 @@ internal sealed class CheckPeople(StaffRoll roll, int warningDays)
         if (last < first)
             cells.AddFault(PeopleColumns.ValidTo, "有效期止日早于起日。");
         if (stored is not null && (stored.ValidFrom, stored.ValidTo) != (first, last))
-            row.AddDoubt(PeopleColumns.ValidTo, $"档案里的有效期是{stored.ValidFrom:yyyy-MM-dd}至{stored.ValidTo:yyyy-MM-dd}，以名单为准。");
+            row.AddDoubt(PeopleColumns.ValidTo, $"档案中的有效期是{stored.ValidFrom:yyyy-MM-dd}至{stored.ValidTo:yyyy-MM-dd}，以名单为准。");
         var certificate = new Certificate
         {
             Id = stored?.Id ?? NewId.Make(),
@@ -193,7 +193,7 @@ internal sealed class CheckPeople(StaffRoll roll, int warningDays)
             CertificateState.Expiring => $"执法证{BeijingTime.InChinese(last)}到期，请及时换证。",
             CertificateState.Expired => "执法证已过期，换证前不能承办。",
             CertificateState.NotYetValid => $"执法证{BeijingTime.InChinese(first)}起生效，此前不能承办。",
-            _ => "档案登记此证已暂扣或者吊销，不能承办。",
+            _ => "档案登记此证已暂扣或吊销，不能承办。",
         };
         if (doubt is not null)
             row.AddDoubt(PeopleColumns.ValidTo, doubt);
@@ -230,7 +230,7 @@ internal sealed class CheckPeople(StaffRoll roll, int warningDays)
             else
                 row.AddFault(
                     PeopleColumns.Posts,
-                    $"“{word}”是哪个岗位？",
+                    $"请选择“{word}”对应的岗位。",
                     PostWords.Words.Select(post => new PeopleFix(post, string.Join('、', words.Select(each => each == word ? post : each))))
                 );
         return [.. roles.Distinct()];
@@ -240,11 +240,11 @@ internal sealed class CheckPeople(StaffRoll roll, int warningDays)
     {
         var roles = PostWords.Split(title).Select(word => PostWords.FindByName(word) ?? PostWords.FindByJobTitle(word)).OfType<Role>().Distinct().ToList();
         if (roles.Count > 0)
-            row.AddDoubt(PeopleColumns.Posts, $"岗位没有填，按职务“{title}”登记为{string.Join('、', roles.Select(PostWords.GetPostName))}。");
+            row.AddDoubt(PeopleColumns.Posts, $"未填写岗位，按职务“{title}”登记为{string.Join('、', roles.Select(PostWords.GetPostName))}。");
         else
             row.AddFault(
                 PeopleColumns.Posts,
-                $"{(row.Number.Length > 0 ? "有" : "没有")}执法证的{(title.Length > 0 ? $"“{title}”" : "人员")}是哪个岗位？",
+                $"请为{(row.Number.Length > 0 ? "有" : "没有")}执法证的{(title.Length > 0 ? $"“{title}”" : "人员")}选择岗位。",
                 PostWords.Words.Append(PostWords.NoAccount).Select(post => new PeopleFix(post, post))
             );
         return roles;
@@ -278,14 +278,14 @@ internal sealed class CheckPeople(StaffRoll roll, int warningDays)
         else if (row.Waiting.Count > 0)
             row.AddDoubt(
                 PeopleColumns.Posts,
-                $"{(isNamesake ? "此人与您同名" : "此人是管理员")}，{string.Join('、', row.Waiting.Select(PostWords.GetPostName))}岗位经局领导批准后才生效；导入后会出现在局领导的待办里。"
+                $"{(isNamesake ? "此人与您同名" : "此人是管理员")}，{string.Join('、', row.Waiting.Select(PostWords.GetPostName))}岗位经局领导批准后才生效；导入后会出现在局领导的待办中。"
             );
         else if (row.Unit is { } unit && row.Roles.Exists(Accounts.Administrators.Contains))
         {
             if (roll.AllUnitsLieIn(unit.Division))
-                row.Note(PeopleColumns.Unit, "这位管理员的管理范围与您相同。");
+                row.Note(PeopleColumns.Unit, "该管理员的管理范围与您相同。");
             else
-                row.AddDoubt(PeopleColumns.Unit, $"这位管理员只管{unit.ShortName}的辖区。要管整个系统的，单位请写最高一级的机构。");
+                row.AddDoubt(PeopleColumns.Unit, $"该管理员仅管理{unit.ShortName}的辖区。如需管理整个系统，单位请填写最高一级的机构。");
         }
         if (account is not null && row.Roles.Count > 0 && !roll.IsOwn(account))
             row.AddFault(PeopleColumns.Posts, "此人在您的管辖范围以外也有岗位，请由上级的安全管理员授予岗位。");
@@ -294,7 +294,7 @@ internal sealed class CheckPeople(StaffRoll roll, int warningDays)
         if (roles.Contains(Role.EnforcementOfficer) && row.Number.Length == 0 && roll.Certificates.All(certificate => certificate.PersonId != person.Id))
             row.AddDoubt(PeopleColumns.Number, "没有执法证，不能承办任务和案件。");
         if (roles.Contains(Role.LegalReviewer) && person.LegalStanding is null or LegalStanding.Unqualified)
-            row.AddDoubt(PeopleColumns.LegalNumber, "没有登记法律职业资格或者此前的从业证明，不能做法制审核。");
+            row.AddDoubt(PeopleColumns.LegalNumber, "未登记法律职业资格或此前的从业证明，不能进行法制审核。");
         if (roles.Contains(Role.LegalReviewer) && roles.Contains(Role.CaseReviewer))
             row.AddDoubt(PeopleColumns.Posts, "同一案件的审查和法制审核不能是同一人。");
     }

@@ -10,7 +10,7 @@ internal enum EnterpriseAccountState
     [Label("没有账号", Tone.Near)]
     None,
 
-    [Label("还没有登录", Tone.Blue)]
+    [Label("尚未登录", Tone.Blue)]
     Invited,
 
     [Label("已在使用", Tone.Good)]
@@ -69,7 +69,7 @@ internal static class InviteEnterprises
             await signIn.ClaimUnique(["signer", firm.Id], ct);
         var signers = await LoadSigners(signIn, ct);
         if (firms.Find(firm => signers.ContainsKey(firm.Id)) is { } alreadyInvited)
-            return Refusal.Of("enterprise-invited", $"{alreadyInvited.Name}已经有账号。请刷新后重新选择；口令条丢失的，用“重发口令条”。");
+            return Refusal.Of("enterprise-invited", $"{alreadyInvited.Name}已经有账号。请刷新后重新选择；密码条丢失的，用“重发密码条”。");
         using var turn = await HashingLine.Enter(ct);
         if (turn is null)
             return Refusal.TooMany;

@@ -47,9 +47,9 @@ internal static class OpenAccount
             return Refusal.NotFound;
         await signIn.ClaimUnique(["account", id], ct);
         if (await signIn.Accounts.AnyAsync(account => account.PersonId == id, ct))
-            return Refusal.Of("account-exists", $"{person.Name}已经有账号。要增加岗位或者重设口令，请到“账号与岗位”办理。");
+            return Refusal.Of("account-exists", $"{person.Name}已经有账号。如需增加岗位或重设密码，请到“账号与岗位”办理。");
         if (person.LeftOn < db.Today)
-            return Refusal.Of("account-left", $"{person.Name}已经离岗，不能开通账号。重新上岗的，请先在档案中清除离岗日期。");
+            return Refusal.Of("account-left", $"{person.Name}已经离岗，不能开通账号。如重新上岗，请先在档案中清除离岗日期。");
         if (request.Roles.Count == 0 || !request.Roles.All(PostWords.IsStaffRole))
             return Refusal.OfField("account-roles", "roles", "请选择此人在本单位的岗位。");
         var name = UserInput.ToHalfWidth(request.UserName ?? "") is { Length: > 0 } typed ? typed : (await UserNames.Read(signIn, ct)).ForPerson(person.Name);

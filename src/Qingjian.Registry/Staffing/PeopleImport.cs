@@ -59,7 +59,7 @@ internal sealed class PeopleImport(RegistryDb db, SignInDb signIn, CaseTeams tea
         var rows = await PlanRows(ct);
         var good = rows.FindAll(row => row.IsGood);
         if (good.Count == 0)
-            return Refusal.Of("people-none-good", "每一行都还有要更正的地方，请先按红字更正。");
+            return Refusal.Of("people-none-good", "每一行均有需更正的内容，请先按红色提示更正。");
         List<PasswordSlip> slips = [];
         List<AuditRecord> accountAudits = [];
         foreach (var row in good)

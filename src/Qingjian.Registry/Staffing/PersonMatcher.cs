@@ -29,7 +29,7 @@ internal sealed class PersonMatcher(StaffRoll roll)
         if (row.Stored is { } stored && accountsByPerson[stored.Id].OrderBy(account => account.Disabled).FirstOrDefault() is { } storedAccount)
         {
             if (row.Account is { } namedAccount && namedAccount.PersonId != stored.Id)
-                row.AddFault(PeopleColumns.UserName, $"{row.Name}的档案已经连着账号{storedAccount.UserName}，不能再连{namedAccount.UserName}。请清空登录名。");
+                row.AddFault(PeopleColumns.UserName, $"{row.Name}的档案已关联账号{storedAccount.UserName}，不能再关联{namedAccount.UserName}。请清空登录名。");
             else if (row.Account is null && row.UserName.Length > 0)
                 row.AddDoubt(PeopleColumns.UserName, $"已有账号{storedAccount.UserName}，沿用原账号，不另开{row.UserName}。");
             row.Account ??= storedAccount;
@@ -37,32 +37,32 @@ internal sealed class PersonMatcher(StaffRoll roll)
         else if (row.Account is null && row.IsSame != false)
             MatchUnlinkedAccount(row);
         if (row.Account is { } found && !roll.People.ContainsKey(found.PersonId))
-            row.AddDoubt(PeopleColumns.UserName, $"已有同名账号{found.UserName}，连到此人的档案；口令和办过的事不变。");
+            row.AddDoubt(PeopleColumns.UserName, $"已有同名账号{found.UserName}，将关联到此人的档案；密码和已办事项不变。");
     }
 
     /// <summary>Rows that mean the same person, certificate or account are all held back, because the second would overwrite the first.</summary>
     public static void FlagDuplicates(IReadOnlyList<PlannedRow> rows)
     {
         foreach (var (same, places) in GroupDuplicates(rows, row => row.Number))
-            same.ForEach(row => row.AddFault(PeopleColumns.Number, $"{places}的执法证号都是{row.Number}。一个证号只能属于一人，请改正，或者删去重复的行。"));
+            same.ForEach(row => row.AddFault(PeopleColumns.Number, $"{places}的执法证号都是{row.Number}。一个证号只能属于一人，请改正，或删去重复的行。"));
         foreach (var (same, places) in GroupDuplicates(rows, row => row.UserName.ToUpperInvariant()))
-            same.ForEach(row => row.AddFault(PeopleColumns.UserName, $"{places}的登录名都是{row.UserName}，请改正，或者删去重复的行。"));
+            same.ForEach(row => row.AddFault(PeopleColumns.UserName, $"{places}的登录名都是{row.UserName}，请改正，或删去重复的行。"));
         foreach (var (same, places) in GroupDuplicates(rows, row => UserInput.NameKey(row.Name)))
             if (same.TrueForAll(row => row.IsSame == false))
                 continue;
             else if (AreAllDistinct(same, row => row.Number) || AreAllDistinct(same, row => row.UserName))
-                same.ForEach(row => row.AddDoubt(PeopleColumns.Name, $"{places}同名，证号或者登录名不同，按不同的人登记。"));
+                same.ForEach(row => row.AddDoubt(PeopleColumns.Name, $"{places}同名，证号或登录名不同，按不同的人登记。"));
             else
                 same.ForEach(row =>
                     row.AddFault(
                         PeopleColumns.Namesake,
-                        $"{places}都是“{same[0].Name}”。是同一人的，请只留一行，岗位写在一起。",
+                        $"{places}都是“{same[0].Name}”。如为同一人，请仅保留一行，岗位合并填写。",
                         new PeopleFix("是不同的人", PeopleColumns.OtherPerson)
                     )
                 );
         foreach (var (same, places) in GroupDuplicates(rows, row => row.Stored?.Id ?? "").Concat(GroupDuplicates(rows, row => row.Account?.Id ?? "")))
         foreach (var row in same.Where(row => row.IsGood))
-            row.AddFault(PeopleColumns.Namesake, $"{places}都对应已登记的{row.Name}。请删去重复的行，或者指明哪一行是另一人。", SameOrOther[1]);
+            row.AddFault(PeopleColumns.Namesake, $"{places}都对应已登记的{row.Name}。请删去重复的行，或注明属于另一人的行。", SameOrOther[1]);
 
         static bool AreAllDistinct(List<PlannedRow> same, Func<PlannedRow, string> by) =>
             same.Select(by).Where(text => text.Length > 0).Distinct().Count() == same.Count;
@@ -97,7 +97,7 @@ internal sealed class PersonMatcher(StaffRoll roll)
         var belongsToPerson = owner is null ? roll.IsUnlinked(account) && roll.IsOwn(account) : roll.IsOwn(owner) && (row.Stored ?? owner) == owner;
         if (!belongsToPerson || UserInput.NameKey(owner?.Name ?? account.Name) != UserInput.NameKey(row.Name))
         {
-            row.AddFault(PeopleColumns.UserName, $"登录名{row.UserName}已有别人使用，请换一个。", new PeopleFix("自动生成", ""));
+            row.AddFault(PeopleColumns.UserName, $"登录名{row.UserName}已被使用，请更换。", new PeopleFix("自动生成", ""));
             return false;
         }
         (row.Account, row.Stored) = (account, owner ?? row.Stored);
@@ -133,12 +133,12 @@ internal sealed class PersonMatcher(StaffRoll roll)
                 var unit = roll.Units[only.OrganisationId].ShortName;
                 row.AddFault(
                     PeopleColumns.Namesake,
-                    $"名录里已有{unit}的{only.Name}{(otherCertificate is null ? "" : $"，证号是{otherCertificate.Number}")}。是调动、换证的同一人吗？",
+                    $"名录中已有{unit}的{only.Name}{(otherCertificate is null ? "" : $"，证号是{otherCertificate.Number}")}。是否为调动或换证的同一人？",
                     SameOrOther
                 );
                 return false;
             default:
-                row.AddFault(PeopleColumns.Namesake, $"名录里有{namesakes.Count}位{row.Name}。请填写其执法证号或者登录名，指明是哪一位。", SameOrOther[1]);
+                row.AddFault(PeopleColumns.Namesake, $"名录中有{namesakes.Count}位{row.Name}。请填写其执法证号或登录名，以便区分。", SameOrOther[1]);
                 return false;
         }
     }
@@ -154,12 +154,12 @@ internal sealed class PersonMatcher(StaffRoll roll)
             if (fits || row.IsSame == true)
                 row.Account = only;
             else
-                row.AddFault(PeopleColumns.Namesake, $"已有一个叫{only.Name}的账号{only.UserName}，还没有连到档案。是此人的吗？", SameOrOther);
+                row.AddFault(PeopleColumns.Namesake, $"已有名为{only.Name}的账号{only.UserName}，尚未关联档案。是否为此人的账号？", SameOrOther);
         }
         else if (found.Count > 1)
             row.AddFault(
                 PeopleColumns.Namesake,
-                $"已有{found.Count}个叫{row.Name}的账号（{string.Join('、', found.Select(account => account.UserName))}）。请把此人的填入登录名。",
+                $"已有{found.Count}个名为{row.Name}的账号（{string.Join('、', found.Select(account => account.UserName))}）。请将此人的账号填入登录名。",
                 new PeopleFix("都不是此人的", PeopleColumns.OtherPerson)
             );
     }

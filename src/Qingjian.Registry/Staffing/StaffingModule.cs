@@ -31,8 +31,8 @@ internal static class StaffingModule
         people.MapPost("/{id}/account", OpenAccount.Handle).RequireGrantAccess("为人员开通账号");
 
         var accounts = app.MapGroup("/api/accounts").WithTags("accounts");
-        accounts.MapPost("/{id}/person", JoinAccount.Handle).RequireGrantAccess("把账号关联到人员，或者撤销关联");
-        accounts.MapPost("/first-passwords", ReissuePasswords.Handle).RequireGrantAccess("重发初始口令");
+        accounts.MapPost("/{id}/person", JoinAccount.Handle).RequireGrantAccess("将账号关联到人员，或撤销关联");
+        accounts.MapPost("/first-passwords", ReissuePasswords.Handle).RequireGrantAccess("重发初始密码");
 
         var enterprises = app.MapGroup("/api/enterprise-accounts").WithTags("accounts");
         InviteEnterprises.Map(enterprises);

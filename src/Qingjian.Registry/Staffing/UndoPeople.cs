@@ -130,22 +130,22 @@ internal sealed class UndoPeople(RegistryDb db, SignInDb signIn, Accounts accoun
             return "已经不在您可以查看的范围内。";
         foreach (var row in changes.Kept)
             if (await ImportTrace.WasChanged(row, changes.At, db, ct))
-                return "导入以后改过档案或者执法证。";
+                return "导入以后修改过档案或执法证。";
         var at = changes.At;
         var usedPostTitles = await db.Set<AuditRow>().Where(line => line.PersonId == id && line.At >= at).Select(line => line.Post).Distinct().ToListAsync(ct);
         var posts = changes.Posts.ConvertAll(post => post.Id);
         if (changes.Posts.Exists(post => usedPostTitles.Contains(post.Title)) || await signIn.Sessions.AnyAsync(session => posts.Contains(session.PostId), ct))
-            return "已经用名单给的岗位登录或者办事；不用的请到“账号与岗位”停用。";
+            return "已经使用名单授予的岗位登录或办理业务；如不再使用，请到“账号与岗位”停用。";
         var (isNew, openedAccount) = (changes.New.Contains(id), changes.Accounts.Find(account => changes.New.Contains(account.Id)));
         if (
             openedAccount is not null
             && (!openedAccount.MustChange || await signIn.Posts.AnyAsync(post => post.PersonId == id && !posts.Contains(post.Id), ct))
         )
-            return "账号已经启用，或者另外授予了岗位；不用的请到“账号与岗位”停用。";
+            return "账号已经启用，或另外授予了岗位；如不再使用，请到“账号与岗位”停用。";
         if ((isNew || changes.Accounts.Count > 0) && usedPostTitles.Count > 0)
-            return "已经在本系统里办事。";
+            return "已经在本系统中办理业务。";
         if (isReferenced && changes.Kept.Exists(row => changes.New.Contains(row.Id)))
-            return "已经被派了工作。";
+            return "已被分派工作。";
         // A certificate or an account that he was given afterwards would lose its person.
         var importedIds = changes.Kept.ConvertAll(row => row.Id);
         var hasLaterRecords =
@@ -154,7 +154,7 @@ internal sealed class UndoPeople(RegistryDb db, SignInDb signIn, Accounts accoun
                 await db.Certificates.AnyAsync(certificate => certificate.PersonId == id && !importedIds.Contains(certificate.Id), ct)
                 || (openedAccount is null && await WasGivenAccount(id, at, changes, ct))
             );
-        return hasLaterRecords ? "导入以后另外登记了执法证或者开通了账号。" : null;
+        return hasLaterRecords ? "导入以后另外登记了执法证或开通了账号。" : null;
     }
 
     // Whether the person got an account after the import. An account that existed before the sheet and gave the person its id does not count: it just belongs

@@ -40,7 +40,7 @@ internal static class TakeSupply
         if (sent.Count is 0 or > MaxEntries)
             return Refusal.Of("supply-size", $"每次发送1至{MaxEntries}条，现为{sent.Count}条。");
         if (sent.Any(one => one is null))
-            return Refusal.Of("supply-empty", "列表里有空的条目，请删去后再发送。");
+            return Refusal.Of("supply-empty", "列表中有空的条目，请删去后再发送。");
         var table = law.Now;
         List<string> codes = [.. sent.Select(one => Plants.NormaliseCode(one.CreditCode)).Distinct()];
         var owners = (await db.Enterprises.AsNoTracking().Where(e => codes.Contains(e.CreditCode!)).ToListAsync(ct)).ToLookup(e => e.CreditCode!);
@@ -58,7 +58,7 @@ internal static class TakeSupply
             if (!supplier.Kinds.Contains(one.Kind) || table.Find(one.Kind) is not { } kind)
                 faults.Add("kind", $"“{supplier.Name}”不能提供{one.Kind}。");
             else if (!owners.Contains(code))
-                faults.Add("creditCode", $"没有登记信用代码{code}的污染源，或者不在接入范围内。");
+                faults.Add("creditCode", $"未登记信用代码为{code}的污染源，或不在接入范围内。");
             else if (!Plants.Pick<Enterprise>([.. owners[code]], one.Plant, one.PermitNo).Try(out var owner, out var ambiguity))
                 faults.Add("permitNo", ambiguity.Message);
             else
@@ -165,7 +165,7 @@ internal static class TakeSupply
             };
             return supplier;
         }
-        return Refusal.Of("supply-key", "密钥无效或者已经停用。请在请求头中写明Authorization: Bearer和平台的密钥，或者向系统管理员申请新的密钥。");
+        return Refusal.Of("supply-key", "密钥无效或已经停用。请在请求头中写明Authorization: Bearer和平台的密钥，或向系统管理员申请新的密钥。");
     }
 
     private static async Task<Supplier?> FindSupplier(HttpContext http, RegistryDb db, CancellationToken ct)

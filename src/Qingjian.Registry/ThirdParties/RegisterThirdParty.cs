@@ -97,7 +97,7 @@ internal sealed class BarThirdParty : EntityAction<ThirdParty, BarThirdParty.Req
     public override Task<Refusal?> Execute(ThirdParty entity, Request request, UnitOfWork work)
     {
         if (request.Until < work.Today)
-            return Task.FromResult<Refusal?>(Refusal.OfField("third-party-until", "until", "禁入的最后一天已经过去，请改正。"));
+            return Task.FromResult<Refusal?>(Refusal.OfField("third-party-until", "until", "禁入截止日期已过，请改正。"));
         (entity.BarredOn, entity.BarredUntil, entity.BarredFor) = (work.Today, request.Until, request.Reason.Trim());
         work.AddHistory($"禁入至{request.Until:yyyy年M月d日}");
         return Task.FromResult<Refusal?>(null);

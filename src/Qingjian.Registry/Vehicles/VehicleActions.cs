@@ -12,13 +12,13 @@ internal static class VehicleActions
         [FormField("所在区县", Optional = true)] string? Division = null,
         [FormField("登记日期", Optional = true)] DateOnly? RegisteredOn = null,
         [FormField("检验日期", Optional = true)] DateOnly? CheckedOn = null,
-        [FormField("检验结论", MaxLength = 10, Optional = true, Example = "合格或者不合格")] string? Result = null,
+        [FormField("检验结论", MaxLength = 10, Optional = true, Example = "合格或不合格")] string? Result = null,
         [FormField("检验机构", Picker = Picker.Body, MaxLength = 100, Optional = true)] string? Station = null,
         [FormField("检验数据", MaxLength = 200, Optional = true)] string? Values = null,
         [FormField("号牌种类", MaxLength = 20, Optional = true, Example = "大型汽车")] string? PlateKind = null
     );
 
-    internal sealed record Removal([FormField("删除的理由", MaxLength = 500, Hint = "登记错了的才删除；检验记录一并删除")] string Reason);
+    internal sealed record Removal([FormField("删除的理由", MaxLength = 500, Hint = "仅在登记有误时删除；检验记录一并删除")] string Reason);
 
     public static void Map(RouteGroupBuilder vehicles)
     {

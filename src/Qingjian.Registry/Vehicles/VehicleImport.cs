@@ -39,14 +39,14 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
             new(Kind, "如重型货车、挖掘机。", Width: 14) { Also = ["机械类型", "类型", "车型"] },
             new(Fuel, "如柴油、汽油、纯电动。", Width: 12) { Also = ["燃料", "燃油类型"] },
             new(Stage, "如国六。", Width: 10) { Also = ["排放标准", "标准阶段"] },
-            new(Owner, "单位或者个人；列表中隐去个人姓名。", Width: 24) { Also = ["车主", "机动车所有人"] },
-            new(Division, "所在县（市、区）；不填为本岗位的区划。", Example: "611002", Width: 12) { Also = ["区县", "区划"] },
+            new(Owner, "单位或个人；列表中隐去个人姓名。", Width: 24) { Also = ["车主", "机动车所有人"] },
+            new(Division, "所在县（市、区）；不填默认为本岗位的区划。", Example: "611002", Width: 12) { Also = ["区县", "区划"] },
             new(Registered, "初次登记的日期。", Width: 12) { Also = ["初次登记日期", "注册日期"] },
             new(Checked, "最近一次排放检验的日期。", Width: 12) { Also = ["检测日期", "最近检验"] },
-            new(Result, "合格或者不合格。", Choices: ["合格", "不合格"], Width: 10) { Also = ["检测结果", "检验结果", "结论"] },
+            new(Result, "合格或不合格。", Choices: ["合格", "不合格"], Width: 10) { Also = ["检测结果", "检验结果", "结论"] },
             new(Station, "检验机构的名称。", Width: 24) { Also = ["检测机构", "检测站"] },
             new(Values, "报告上的数值，如光吸收系数0.5。", Width: 24) { Also = ["检测数据"] },
-            new(PlateKind, "如大型汽车、小型汽车，或者号牌的颜色；号码相同、种类不同的是两辆车。", Width: 12)
+            new(PlateKind, "如大型汽车、小型汽车，或号牌的颜色；号码相同、种类不同的是两辆车。", Width: 12)
             {
                 Also = ["号牌颜色", "车牌颜色", "号牌类型", "车牌类型", "车牌种类"],
             },
@@ -66,7 +66,7 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
                 ?? stored.ConvertAll(each => (each.Plate, PlateText.NormaliseKind(each.PlateKind)));
             var word = PlateText.NormaliseKind(kind);
             if (word.Length == 0 && sameNumber.Count > 1)
-                cells.AddFault(PlateKind, $"{number}有{string.Join('、', sameNumber.Select(each => each.Kind))}几种号牌，请填写是哪一种。");
+                cells.AddFault(PlateKind, $"{number}有{string.Join('、', sameNumber.Select(each => each.Kind))}等多种号牌，请填写号牌种类。");
             var at = sameNumber.FindIndex(each => word.Length == 0 || each.Kind == word || each.Kind.Length == 0);
             if (at >= 0)
                 sameNumber[at] = (sameNumber[at].Key, word.Length > 0 ? word : sameNumber[at].Kind);
@@ -113,7 +113,7 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
             if (number.Length is < 5 or > 20)
                 cells.AddFault(Plate, number.Length == 0 ? "请填写号牌号码。" : $"号牌号码“{cells.Text(Plate)}”应为5至20位字母、数字和汉字。");
             else if (PlateText.HasSeveralPlates(number))
-                cells.AddFault(Plate, $"“{cells.Text(Plate)}”是几个号牌，请每行填写一个。");
+                cells.AddFault(Plate, $"“{cells.Text(Plate)}”包含多个号牌，请每行填写一个。");
             else if (CheckRepeatedRow(plate, cells, row) is { } repeatFault)
                 cells.AddFault(Plate, repeatFault);
             var (registeredOn, checkedOn) = (cells.Day(Registered), cells.Day(Checked));
@@ -130,16 +130,16 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
                 : known?.Division ?? db.Caller.DivisionCode;
             if (known?.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal) == false)
                 cells.AddFault(Plate, $"{plate}登记在{divisions.NameOf(known.Division)}，不在管辖范围内，请由当地更新。");
-            cells.ReportStored(Plate, plate, plate == number ? null : "这个号码另有一辆号牌种类不同的车。");
+            cells.ReportStored(Plate, plate, plate == number ? null : "该号码另有一辆号牌种类不同的车。");
             if (ReadStage(cells) is { } stage)
                 cells.ReportStored(Stage, stage);
             if (known is null || cells.Optional(Division) is not null)
-                cells.ReportDivision(Division, divisions, division, cells.Optional(Division) is null ? "没有填写，按您的管辖范围。" : null);
+                cells.ReportDivision(Division, divisions, division, cells.Optional(Division) is null ? "未填写，按您的管辖范围。" : null);
             List<CellChange> differences = [];
             if (cells.IsGood && known is not null)
                 differences = ListDifferences(known, division, registeredOn, cells, columns);
             if (differences.Count > 0 && !changes)
-                cells.AddFault(Plate, $"{plate}已经登记，内容不同；要按文件更改，请勾选“更改已登记的内容”。");
+                cells.AddFault(Plate, $"{plate}已经登记，内容不同；如需按文件更改，请勾选“更改已登记的内容”。");
             // A vehicle that fails returns to the station until it passes, so a pass supersedes a failure of the same visit, even where a list has the latest
             // first.
             var visit = (plate, checkedOn, cells.Text(Station));

@@ -8,7 +8,7 @@ internal static class AddWebhook
 {
     /// <param name="Division">Code of the subscription's area: that of the key, or one below it.</param>
     internal sealed record Request(
-        [FormField("对方系统", Hint = "按它的接口密钥选择")] string KeyId,
+        [FormField("对方系统", Hint = "按其接口密钥选择")] string KeyId,
         [FormField("接收地址", MaxLength = ChangeWebhook.MaxUrlLength, Hint = ChangeWebhook.UrlHint, Example = ChangeWebhook.ExampleUrl)] string Url,
         [FormField("事件", Hint = ChangeWebhook.KindsHint)] IReadOnlyList<string> Kinds,
         [FormField("数据范围", Hint = "接口密钥的地区或其下级")] string Division
@@ -29,7 +29,7 @@ internal static class AddWebhook
     )
     {
         if (await db.KeysInForce().AsNoTracking().FirstOrDefaultAsync(each => each.Id == request.KeyId, ct) is not { } key)
-            return Refusal.OfField("webhook-key", "keyId", "请选择一个在用的接口密钥；对方还没有的，先为它签发。");
+            return Refusal.OfField("webhook-key", "keyId", "请选择一个在用的接口密钥；如对方尚无密钥，请先签发。");
         var isWithinKeyArea =
             request.Division.StartsWith(DivisionScope.Prefix(key.Division), StringComparison.Ordinal) && divisions.Find(request.Division) is not null;
         if (request.Division != key.Division && !isWithinKeyArea)

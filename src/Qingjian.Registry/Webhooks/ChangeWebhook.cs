@@ -35,7 +35,7 @@ internal sealed class ChangeWebhook(RegistryDb db, WebhookSender sender, IEnumer
     {
         var allowedKinds = knownKinds.Where(kind => key.Duties.Contains(kind.Reads)).Select(kind => kind.Code).ToList();
         if (!kinds.All(allowedKinds.Contains))
-            return Refusal.OfField("webhook-kind", "kinds", "只能推送这个接口密钥有权查看的事件。请只选列出的事件，或另行签发密钥。");
+            return Refusal.OfField("webhook-kind", "kinds", "只能推送该接口密钥有权查看的事件。请只选列出的事件，或另行签发密钥。");
         if (sender.CheckUrl(url.Trim()) is { } why)
             return why;
         (hook.Url, hook.Kinds) = (new Uri(url.Trim()).AbsoluteUri, [.. allowedKinds.Intersect(kinds)]);

@@ -11,7 +11,7 @@ internal static class ResendDelivery
         )
             return Refusal.NotFound;
         if (hook.State != WebhookState.Active)
-            return Refusal.Of("webhook-resting", $"这项推送现在是“{hook.State.InChinese()}”，推送中的才能重发。");
+            return Refusal.Of("webhook-resting", $"该项推送现在是“{hook.State.InChinese()}”，推送中的才能重发。");
         row.Requeue();
         await db.Commit(new AuditRecord("webhook.resend", "webhook", id, $"向“{hook.Name}”重发一条事件") { Reason = row.Id }, ct);
         live.Raise(WebhookStateMachine.Table.Topic);

@@ -5,7 +5,7 @@ internal sealed class RestartWebhook(RegistryDb db) : EntityAction<Webhook, Rest
 {
     internal sealed record Request(
         long Version,
-        [FormField("跳过送不到的那一条", Optional = true, Hint = "对方只是不收那一条的才跳过；其余积压的都按次序补发")] bool Skip = false
+        [FormField("跳过无法送达的一条", Optional = true, Hint = "仅在对方只拒收该条时跳过；其余积压的均按次序补发")] bool Skip = false
     ) : IRequest;
 
     public override async Task<Refusal?> Execute(Webhook entity, Request request, UnitOfWork work)

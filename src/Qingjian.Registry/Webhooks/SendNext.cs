@@ -33,7 +33,7 @@ internal sealed class SendNext(RegistryDb db, WebhookSender sender, Workflow<Web
         var outcome = await sender.Send(hook, delivery, ct);
         ApplyOutcome(delivery, outcome, db.Now);
         if (delivery is { State: WebhookDeliveryState.Failed, Kind: not WebhookDelivery.TestKind })
-            await GiveUp(hook.Id, delivery, outcome.Gone ? outcome.Words : $"连续{delivery.Attempts}次没有送达：{outcome.Words}", ct);
+            await GiveUp(hook.Id, delivery, outcome.Gone ? outcome.Words : $"连续{delivery.Attempts}次未送达：{outcome.Words}", ct);
         else
             await row.ExecuteUpdateAsync(
                 set =>

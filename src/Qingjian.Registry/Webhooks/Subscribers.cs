@@ -5,7 +5,7 @@ namespace Qingjian.Registry.Webhooks;
 /// <summary>Queries for subscriptions and their pending deliveries.</summary>
 internal static class Subscribers
 {
-    public static readonly Refusal KeyEnded = Refusal.Of("webhook-key-ended", "它的接口密钥已经到期或吊销。请另行签发密钥，再新建推送。");
+    public static readonly Refusal KeyEnded = Refusal.Of("webhook-key-ended", "该接口密钥已经到期或吊销。请另行签发密钥，再新建推送。");
 
     public static IQueryable<ApiKey> KeysInForce(this RegistryDb db)
     {

@@ -34,9 +34,9 @@ internal sealed class WebhookSender(OutboundConnection outbound, SecretBox box, 
     public Refusal? CheckUrl(string address)
     {
         if (!Uri.TryCreate(address, UriKind.Absolute, out var url) || url.Scheme is not ("https" or "http") || url.UserInfo.Length > 0 || url.Port == 0)
-            return Refusal.OfField("webhook-url", "url", "请填写以 https:// 开头的完整地址，其中不要带账号和口令。");
+            return Refusal.OfField("webhook-url", "url", "请填写以 https:// 开头的完整地址，其中请勿包含账号和密码。");
         if (outbound.Refuses(url.Host, listedOnly: false))
-            return Refusal.OfField("webhook-inner", "url", "这是内网或保留的地址。确实要推送到那里的，请运维人员先把它列入允许推送的网段。");
+            return Refusal.OfField("webhook-inner", "url", "这是内网或保留的地址。如确需推送到该地址，请运维人员先将其列入允许推送的网段。");
         return url.Scheme == "http" && outbound.Refuses(url.Host, listedOnly: true)
             ? Refusal.OfField("webhook-plain", "url", "请改用 https:// 的地址。不加密只能用于运维人员列入允许推送的网段。")
             : null;
@@ -54,7 +54,7 @@ internal sealed class WebhookSender(OutboundConnection outbound, SecretBox box, 
             var (status, retryAfter) = ((int)answer.StatusCode, answer.Headers.RetryAfter);
             return answer.IsSuccessStatusCode ? new($"对方答复 {status}", Taken: true)
                 : answer.StatusCode == HttpStatusCode.Gone ? new("对方答复 410，不再接收", Gone: true)
-                : status is >= 300 and < 400 ? new($"对方答复 {status}，要转到别处。请把接收地址改成最终的地址")
+                : status is >= 300 and < 400 ? new($"对方答复 {status}，要求转到其他地址。请将接收地址改成最终的地址")
                 : new($"对方答复 {status}", Wait: retryAfter?.Delta ?? retryAfter?.Date - clock.GetUtcNow());
         }
         // Any failure counts as an attempt, so that the delays grow and the retries come to an end.
@@ -63,13 +63,13 @@ internal sealed class WebhookSender(OutboundConnection outbound, SecretBox box, 
             return new(
                 fault switch
                 {
-                    OperationCanceledException => $"{options.Value.AnswerSeconds}秒内没有答复",
-                    CryptographicException => "签名密钥打不开，请轮换密钥，旧密钥填0小时",
+                    OperationCanceledException => $"{options.Value.AnswerSeconds}秒内未答复",
+                    CryptographicException => "签名密钥无法打开，请轮换密钥，旧密钥填0小时",
                     { InnerException: RefusedAddressException refused } => refused.Message,
-                    HttpRequestException { HttpRequestError: HttpRequestError.NameResolutionError } => "找不到这个域名",
-                    HttpRequestException { HttpRequestError: HttpRequestError.SecureConnectionError } => "加密连接没有建立，请对方检查证书",
-                    HttpRequestException { HttpRequestError: HttpRequestError.ConnectionError } => "连接不上",
-                    _ => "连接中断，或者答复无法识别",
+                    HttpRequestException { HttpRequestError: HttpRequestError.NameResolutionError } => "无法解析该域名",
+                    HttpRequestException { HttpRequestError: HttpRequestError.SecureConnectionError } => "未能建立加密连接，请对方检查证书",
+                    HttpRequestException { HttpRequestError: HttpRequestError.ConnectionError } => "无法连接",
+                    _ => "连接中断，或答复无法识别",
                 }
             );
         }

@@ -28,13 +28,13 @@ internal sealed class ZoneImport(RegistryDb db, IDivisions divisions, LiveSignal
 
     public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
-            new(Title, "区划方案里的名称，或者水源地、园区的名称。", Required: true, Example: "演示水库", Width: 24)
+            new(Title, "区划方案中的名称，或水源地、园区的名称。", Required: true, Example: "演示水库", Width: 24)
             {
                 Also = ["功能区名称", "水源地名称", "园区名称", "name"],
             },
             new(
                 Class,
-                "声环境功能区的类别、水源保护区的级别，或者“园区”。",
+                "声环境功能区的类别、水源保护区的级别，或“园区”。",
                 Required: true,
                 Choices: [.. Enum.GetValues<ZoneClass>().Select(each => each.InChinese())],
                 Width: 18
@@ -44,7 +44,7 @@ internal sealed class ZoneImport(RegistryDb db, IDivisions divisions, LiveSignal
             },
             new(
                 Border,
-                "先经度后纬度，逗号隔开各点，分号隔开各圈，按CGCS2000或者WGS-84。地图文件自带；每个拐点一行的坐标表也可以直接上传。",
+                "先经度后纬度，逗号隔开各点，分号隔开各圈，按CGCS2000或WGS-84。地图文件自带；每个拐点一行的坐标表也可以直接上传。",
                 Required: true,
                 Example: "110.1 33.8, 110.2 33.8, 110.2 33.7",
                 Width: 50
@@ -65,7 +65,7 @@ internal sealed class ZoneImport(RegistryDb db, IDivisions divisions, LiveSignal
             if (cells.Optional(Class) is null)
                 cells.AddFault(Class, "请填写类别。");
             else if (!seen.TryAdd(key, row.DescribePlace()))
-                cells.AddFault(Title, $"与{seen[key]}重复；同一个区的几块，名称和类别请写成一样。");
+                cells.AddFault(Title, $"与{seen[key]}重复；同一区域的多个地块，名称和类别须一致。");
             var rings = cells.ReadShape(Border, key.Name, area: true, divisions, db.Caller.Division) is { } area ? Outline.ToRings(area) : [];
             var stored = storedZones.GetValueOrDefault(key);
             if (stored is null)
@@ -75,10 +75,10 @@ internal sealed class ZoneImport(RegistryDb db, IDivisions divisions, LiveSignal
             if (differences.Count > 0 && rings.Count > 0 && IsOfAnotherCounty(stored.Rings, rings))
                 cells.AddFault(
                     Title,
-                    $"已经登记的{key.Name}不在本区县。这是另一个区的，请在名称前加上区县的名字；原来的位置登记错了，请撤销那次导入或者由市局更改。"
+                    $"已经登记的{key.Name}不在本区县。如为另一区域，请在名称前加上区县名称；如原位置登记有误，请撤销相应的导入或由市局更改。"
                 );
             else if (differences.Count > 0 && rings.Count > 0 && !changes)
-                cells.AddFault(Title, $"{key.Name}已经登记，边界不同；要按文件更改，请勾选“更改已登记的内容”。");
+                cells.AddFault(Title, $"{key.Name}已经登记，边界不同；如需按文件更改，请勾选“更改已登记的内容”。");
             return ValueTask.FromResult(cells.ToCheckedRow(new Dictionary<string, string>(), SaveZone) with { Changes = differences });
 
             async Task<AuditRecord?> SaveZone()

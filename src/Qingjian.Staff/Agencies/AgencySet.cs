@@ -13,7 +13,7 @@ internal sealed class AgencySet(StaffDb db, CountGaps gaps) : IDataset
     {
         Measures =
         [
-            Measure.Count<Row>("count", "执法机构数", "个", "县级以上的执法队伍；没有单设队伍的地方，是局或者分局", _ => true),
+            Measure.Count<Row>("count", "执法机构数", "个", "县级以上的执法队伍；没有单设队伍的地方，是局或分局", _ => true),
             Measure.Rate<Row>("equipped-rate", "装备达标机构占比", "每项标配装备都配齐的机构 ÷ 能够判断是否配齐的机构", row => row.Equipped),
             Measure.Rate<Row>("model-rate", "示范单位建设完成率", "通过示范单位验收并且没有被撤销的机构 ÷ 执法机构", row => row.ModelUnit),
         ],

@@ -21,7 +21,7 @@ internal sealed class OfficerSet(StaffDb db, ListStaff staff, IOfficerRoll roll)
         ],
         Measures =
         [
-            Measure.Count<Row>("count", "在岗执法人员", "人", "今天没有借出，执法证在有效期内或者档案中从事综合执法的人员", _ => true),
+            Measure.Count<Row>("count", "在岗执法人员", "人", "今天未借出，执法证在有效期内或档案中从事综合执法的人员", _ => true),
             Measure.Rate<Row>("certified-rate", "持证上岗率", "执法证今天有效、岗位培训没有超期的人员 ÷ 在岗执法人员", row => row.Staff.Certified),
             Measure.Rate<Row>("certified-at-year-end", "年底持证率", "现有执法证到12月31日仍然有效、岗位培训届时没有超期的人员 ÷ 在岗执法人员", row =>
                 row.CertifiedAtYearEnd
@@ -29,15 +29,14 @@ internal sealed class OfficerSet(StaffDb db, ListStaff staff, IOfficerRoll roll)
             Measure.Rate<Row>("uniformed-rate", "证件和着装换发率", "执法证有效并且有制式服装配发记录的人员 ÷ 在岗执法人员", row =>
                 row.Staff.Certified && row.Uniformed
             ),
-            Measure.Rate<Row>("trained-rate", "岗位培训有效率", "岗位培训没有超过规定年限的人员 ÷ 登记过岗位培训或者因缺记录而失效的人员", row =>
-                row.Staff.Lapsed ? false
+            Measure.Rate<Row>("trained-rate", "岗位培训有效率", "岗位培训没有超过规定年限的人员 ÷ 登记过岗位培训或因缺记录而失效的人员", row => row.Staff.Lapsed
+                    ? false
                 : row.Staff.Training != null ? row.Staff.Training != QualificationStanding.Expired
-                : null
-            ),
+                : null),
             Measure.Rate<Row>("college-rate", "大专以上学历占比", "大专及以上学历的人员 ÷ 登记了学历的人员", row =>
                 row.Staff.Schooling != null ? row.Staff.Schooling != Schooling.School : null
             ),
-            Measure.Rate<Row>("major-rate", "法律、环境类专业占比", "法律类或者环境类专业的人员 ÷ 登记了专业类别的人员", row =>
+            Measure.Rate<Row>("major-rate", "法律、环境类专业占比", "法律类或环境类专业的人员 ÷ 登记了专业类别的人员", row =>
                 row.Staff.MajorField != null ? row.Staff.MajorField != MajorField.Other : null
             ),
         ],

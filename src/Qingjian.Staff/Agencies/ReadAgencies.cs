@@ -109,9 +109,9 @@ internal static class ReadAgencies
     {
         var counts = units.SelectMany(unit => unit.Tabs).CountBy(tab => tab).ToDictionary();
         var established = BuildFigure("established", "在编", "档案中为在编的人员，含借出的，不含借入的和未建档的。");
-        var unfiled = BuildFigure("unfiled", "未建档", "还没有填写编制的人员。");
+        var unfiled = BuildFigure("unfiled", "未建档", "尚未填写编制的人员。");
         var (onPost, lent) = (
-            BuildFigure("onPost", "在岗", "没有离岗、今天没有借出的人员，含编外的和借入的。"),
+            BuildFigure("onPost", "在岗", "未离岗、今天未借出的人员，含编外的和借入的。"),
             BuildFigure("lent", "借出", "今天借调在其他单位的人员。")
         );
         return new(

@@ -23,7 +23,7 @@ internal static class SetEstablishment
         if (request.Quota is < 0 or > MaxPosts)
             return Refusal.OfField("quota-unfit", "quota", $"编制数须是0到{MaxPosts}的整数。");
         if (request.Combined && !MayCombine(unit))
-            return Refusal.OfField("combined-unfit", "combined", "只有县级的局或者分局可以登记为局队站合一。");
+            return Refusal.OfField("combined-unfit", "combined", "只有县级的局或分局可以登记为局队站合一。");
         var plan = await db.Establishments.SingleOrDefaultAsync(each => each.Id == id, ct);
         if ((plan?.Version ?? 0) != request.Version)
             return Refusal.ChangedByOther;

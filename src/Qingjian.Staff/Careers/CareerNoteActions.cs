@@ -7,7 +7,7 @@ internal static class CareerNoteActions
         [FormField("类别")] CareerNoteKind Kind,
         [FormField("名称", MaxLength = 100)] string Title,
         [FormField("日期")] DateOnly FirstDay,
-        [FormField("结束日期", Optional = true, Hint = "还没有结束的不填。")] DateOnly? LastDay = null,
+        [FormField("结束日期", Optional = true, Hint = "尚未结束时无需填写。")] DateOnly? LastDay = null,
         [FormField("说明", Optional = true, MaxLength = 500)] string? Detail = null
     );
 
@@ -67,14 +67,14 @@ internal static class CareerNoteActions
         if (note.LastDay < note.FirstDay)
             return Refusal.OfField("note-days", "lastDay", "结束日期早于开始日期，请改正。");
         if (!note.Lasts && note.LastDay is not null)
-            return Refusal.OfField("note-days", "lastDay", $"{note.Kind.InChinese()}只有一个日期，请不要填写结束日期。");
+            return Refusal.OfField("note-days", "lastDay", $"{note.Kind.InChinese()}只有一个日期，请勿填写结束日期。");
         if (!note.Lasts && note.FirstDay > db.Today)
             return Refusal.OfField("note-days", "firstDay", $"{note.Kind.InChinese()}的日期不能晚于今天。");
         if (!note.IsSecondment)
             return null;
         var others = await db.CareerNotes.AsNoTracking().Where(each => each.PersonId == note.PersonId && each.Id != note.Id).ToListAsync(ct);
         return others.Find(each => each.IsSecondment && !(each.LastDay < note.FirstDay) && !(note.LastDay < each.FirstDay)) is { } other
-            ? Refusal.Of("secondment-twice", $"这段时间与{BeijingTime.InChinese(other.FirstDay)}开始的借调（{other.Title}）重叠，请核对两次借调的起止日期。")
+            ? Refusal.Of("secondment-twice", $"该时段与{BeijingTime.InChinese(other.FirstDay)}开始的借调（{other.Title}）重叠，请核对两次借调的起止日期。")
             : null;
     }
 }

@@ -13,9 +13,9 @@ internal static class CareersModule
         services.AddSingleton<UniformLaw>().AddScoped<IAssignmentBars, AssignmentBars>().AddScoped<IImportKind, ImportStaffFiles>();
         services
             .AddWorkflow<StaffDb, Mentoring>(MentoringStateMachine.Table)
-            .Corrects<Mentoring>(it => it.CorrectedBy("prolong", "sum-up").NotCorrected("师傅或徒弟选错的，请解除后重新结对。").WithdrawnBy("dissolve"))
+            .Corrects<Mentoring>(it => it.CorrectedBy("prolong", "sum-up").NotCorrected("如师傅或徒弟选错，请解除后重新结对。").WithdrawnBy("dissolve"))
             .AddWorkflow<StaffDb, Exemption>(ExemptionStateMachine.Table)
-            .Corrects<Exemption>(it => it.NotCorrected("申请是本人的陈述，核查和认定以它为准。写错的请撤回后重新申请。").WithdrawnBy("withdraw"));
+            .Corrects<Exemption>(it => it.NotCorrected("申请是本人的陈述，核查和认定以此为准。如有错误，请撤回后重新申请。").WithdrawnBy("withdraw"));
         services.AddHandler<OfficerHonoured, NoteHonour>();
     }
 

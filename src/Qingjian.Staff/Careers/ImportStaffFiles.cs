@@ -46,14 +46,14 @@ internal sealed class ImportStaffFiles(StaffDb db, IPersonnel personnel, LiveSig
     public async Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         [
             new(Person, "须已在人员名录中登记。", Required: true, Width: 12) { Also = ["人员姓名"] },
-            new(Unit, "全称或者简称；没有重名的可以不填。", Choices: [.. (await personnel.ListEmployers(ct)).Select(each => each.Card.ShortName)])
+            new(Unit, "全称或简称；没有重名的可以不填。", Choices: [.. (await personnel.ListEmployers(ct)).Select(each => each.Card.ShortName)])
             {
                 Also = ["所在单位", "工作单位", "单位名称"],
             },
             new(Tenure, "新建档案必须填写。", Choices: Cells.Words(ListChoices<StaffTenure>()), Width: 10) { Also = ["编制性质", "编制类型", "人员性质"] },
             new(Work, "新建档案必须填写。", Choices: Cells.Words(ListChoices<StaffWork>()), Width: 12) { Also = ["从事工作", "岗位类别"] },
-            new(Education, "不知道的不填。", Choices: Cells.Words(ListChoices<Schooling>()), Width: 12) { Also = ["最高学历", "文化程度"] },
-            new(Field, "不知道的不填。", Choices: Cells.Words(ListChoices<MajorField>()), Width: 12),
+            new(Education, "不详可留空。", Choices: Cells.Words(ListChoices<Schooling>()), Width: 12) { Also = ["最高学历", "文化程度"] },
+            new(Field, "不详可留空。", Choices: Cells.Words(ListChoices<MajorField>()), Width: 12),
             new(Major, "毕业证书上的名称。", Example: "环境工程") { Also = ["所学专业"] },
             new(Year, "四位数的年份。", Example: "2018", Width: 20) { Also = ["开始一线执法"] },
         ];
@@ -70,10 +70,10 @@ internal sealed class ImportStaffFiles(StaffDb db, IPersonnel personnel, LiveSig
             var cells = new Cells(columns, row with { Cells = [.. row.Cells.Select(text => text == "未登记" ? "" : text)] });
             var person = FindPerson(cells, people, units);
             if (person is not null && !seen.TryAdd(person.Id, row.DescribePlace()))
-                cells.AddFault(Person, $"{seen[person.Id]}已经有这个人。");
+                cells.AddFault(Person, $"{seen[person.Id]}已有此人。");
             var stored = files.GetValueOrDefault(person?.Id ?? "");
             if (person is not null && stored is null && columns.Skip(2).All(column => cells.Optional(column.Title) is null))
-                cells.MarkKnown(Person, "这一行只有姓名和单位，没有要登记的内容。");
+                cells.MarkKnown(Person, "该行只有姓名和单位，没有要登记的内容。");
             var file = ReadFile(cells, person?.Id ?? "", stored);
             if (cells.Optional(Year) is not null)
                 cells.ReportStored(Year, $"{file.FrontLineYear}");
@@ -81,7 +81,7 @@ internal sealed class ImportStaffFiles(StaffDb db, IPersonnel personnel, LiveSig
                 cells.AddFault(Year, yearFault.Message);
             var differences = stored is null ? null : ListDifferences(stored, file, columns);
             if (differences is { Count: > 0 } && !changes && cells.IsGood)
-                cells.AddFault(Person, "已经建档，内容不同；要按文件更改，请勾选“更改已登记的内容”。");
+                cells.AddFault(Person, "已经建档，内容不同；如需按文件更改，请勾选“更改已登记的内容”。");
             return ValueTask.FromResult(cells.ToCheckedRow(new Dictionary<string, string>(), SaveFile) with { Changes = differences });
 
             Task<AuditRecord?> SaveFile()
@@ -116,9 +116,9 @@ internal sealed class ImportStaffFiles(StaffDb db, IPersonnel personnel, LiveSig
                 "有重名的人员，请填写单位；同一单位重名的请在其档案中填写。"
             );
         if (found is [var only])
-            cells.ReportFilled(Unit, only.Organisation, "没有填写，取人员名录中的单位。");
+            cells.ReportFilled(Unit, only.Organisation, "未填写，取人员名录中的单位。");
         else
-            cells.AddFault(Person, "人员名录中没有这个人，或者不在这个单位；请核对，新来的请安全管理员先登记。");
+            cells.AddFault(Person, "人员名录中没有此人，或不在该单位；请核对，新进人员请安全管理员先行登记。");
         return found.Count == 1 ? found[0] : null;
     }
 

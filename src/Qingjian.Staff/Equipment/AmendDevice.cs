@@ -17,7 +17,7 @@ internal sealed class AmendDevice : EntityAction<Device, AmendDevice.Request>
             return Task.FromResult<Refusal?>(fault);
         // Otherwise a single switch would validate everything that was measured after a calibration lapsed.
         if (!request.NeedsCalibration && entity.CalibratedUntil is not null)
-            return Task.FromResult<Refusal?>(Refusal.OfField("calibration-needed", "needsCalibration", "这件装备有检定记录，不能改为无需检定。"));
+            return Task.FromResult<Refusal?>(Refusal.OfField("calibration-needed", "needsCalibration", "该装备有检定记录，不能改为无需检定。"));
         (string Word, bool Changed)[] fields =
         [
             ("存放位置", entity.Location != UserInput.Line(request.Location)),

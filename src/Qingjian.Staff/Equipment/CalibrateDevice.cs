@@ -20,7 +20,7 @@ internal sealed class CalibrateDevice(GuideFiles guideFiles) : EntityAction<Devi
         if (DeviceCalibration.CheckDates(request.On, request.Until, work.Today) is { } fault)
             return fault;
         if (entity.Calibrations.Exists(each => each.WithdrawnFor is null && each.Certificate == certificate))
-            return Refusal.OfField("calibration-known", "certificate", "这份证书已经登记。登记有误的，请先撤销那条记录。");
+            return Refusal.OfField("calibration-known", "certificate", "该证书已经登记。如登记有误，请先撤销原记录。");
         if (!(await guideFiles.ResolveFiles(request.FileIds, [], "fileIds", work.Cancellation)).Try(out var files, out var why))
             return why;
         var calibration = new DeviceCalibration(request.On, request.Until, certificate, UserInput.Line(request.Body), files, WithdrawnFor: null);

@@ -110,7 +110,7 @@ internal sealed class Device : IStateful<EquipmentState>, IShared
         {
             Matter = State switch
             {
-                EquipmentState.Repairing => $"{KindName}送修送检，还没有取回",
+                EquipmentState.Repairing => $"{KindName}送修送检，尚未取回",
                 EquipmentState.Lent => $"{KindName}借出未还",
                 _ => InboxEntries().Any(entry => entry.Step == "登记检定") ? $"{KindName}到期须检定" : null,
             },

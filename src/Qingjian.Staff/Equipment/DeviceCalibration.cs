@@ -30,7 +30,7 @@ internal sealed record DeviceCalibration(DateOnly On, DateOnly Until, string Cer
     private const int MaxValidYears = 10;
 
     public static Refusal? CheckDates(DateOnly on, DateOnly until, DateOnly today) =>
-        on > today || on.Year < Purchase.FirstYear ? Refusal.OfField("calibration-day", "on", "检定日期在今天以后，或者年份不对，请按证书填写。")
+        on > today || on.Year < Purchase.FirstYear ? Refusal.OfField("calibration-day", "on", "检定日期在今天以后，或年份不正确，请按证书填写。")
         : until < on || until > on.AddYears(MaxValidYears)
             ? Refusal.OfField("calibration-until", "until", $"有效期应在检定日期之后{MaxValidYears}年以内，请核对年份。")
         : null;

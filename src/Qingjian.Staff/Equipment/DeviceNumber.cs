@@ -13,6 +13,10 @@ internal static class DeviceNumber
         number.Length < (number.Any(char.IsLetter) ? 4 : 6)
         || number.Length > MaxLength
         || !number.All(sign => char.IsLetterOrDigit(sign) || sign is '-' or '.' or '_')
-            ? Refusal.OfField("equipment-number", "number", $"装备编号由4到{MaxLength}个文字、字母、数字或连字符组成；全是数字的至少6位，短的请加上单位简称。")
+            ? Refusal.OfField(
+                "equipment-number",
+                "number",
+                $"装备编号由4到{MaxLength}个文字、字母、数字或连字符组成；全是数字的至少6位，不足6位时请加上单位简称。"
+            )
             : null;
 }

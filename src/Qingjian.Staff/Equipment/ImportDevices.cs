@@ -56,25 +56,25 @@ internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holder
             {
                 Also = ["资产编号", "设备编号", "仪器编号", "管理编号", "卡片编号", "资产编码", "编号"],
             },
-            new(Kind, "装备标准中的名称或者代码。", Required: true, Choices: [.. law.Now.Equipment.Select(kind => $"{kind.Code} {kind.Name}")], Width: 36)
+            new(Kind, "装备标准中的名称或代码。", Required: true, Choices: [.. law.Now.Equipment.Select(kind => $"{kind.Code} {kind.Name}")], Width: 36)
             {
                 Also = ["装备名称", "资产名称", "设备名称", "仪器名称", "名称"],
             },
-            new(Model, "同一型号请写得一样。", Required: true) { Also = ["规格型号", "品牌型号"] },
-            new(Owner, "全称或者简称；不填为本单位。", Choices: [.. (await holders.ListHolders(ct)).Select(each => each.Card.ShortName)])
+            new(Model, "同一型号的写法须一致。", Required: true) { Also = ["规格型号", "品牌型号"] },
+            new(Owner, "全称或简称；不填默认为本单位。", Choices: [.. (await holders.ListHolders(ct)).Select(each => each.Card.ShortName)])
             {
                 Also = ["使用单位", "配备单位", "单位名称", "使用部门", "管理部门", "保管部门"],
             },
             new(Count, "每件一行，可以不填。", Width: 8),
-            new(State, "不填为在库；借出请在导入后办理。", Choices: Cells.Words(States), Width: 10) { Also = ["使用状况", "使用状态", "资产状态"] },
+            new(State, "不填默认为在库；借出请在导入后办理。", Choices: Cells.Words(States), Width: 10) { Also = ["使用状况", "使用状态", "资产状态"] },
             new(Serial, "机身上的编号。") { Also = ["序列号", "机身编号"] },
-            new(Location, "平时放在哪里。") { Also = ["存放地点"] },
-            new(Bought, "只知道年月的写年月；不知道的不填。", Example: "2024-06-18", Width: 14) { Also = ["取得日期", "采购日期", "购买日期", "购置时间"] },
-            new(Price, "不知道的不填，不要填0。", Example: "26800", Width: 14) { Also = ["单价", "原值", "资产原值", "价格", "价值", "资产价值", "账面原值"] },
-            new(Needs, "填了检定记录的都算需要。", Choices: Cells.YesNo, Width: 10),
+            new(Location, "日常存放位置。") { Also = ["存放地点"] },
+            new(Bought, "仅知年月时填写年月；不详可留空。", Example: "2024-06-18", Width: 14) { Also = ["取得日期", "采购日期", "购买日期", "购置时间"] },
+            new(Price, "不详可留空，请勿填0。", Example: "26800", Width: 14) { Also = ["单价", "原值", "资产原值", "价格", "价值", "资产价值", "账面原值"] },
+            new(Needs, "填写检定记录的均视为需要。", Choices: Cells.YesNo, Width: 10),
             new(Certificate, "最近一次检定或校准。") { Also = ["证书编号", "校准证书编号"] },
             new(Body, "出具证书的机构。", Width: 24) { Also = ["校准机构", "检定单位"] },
-            new(On, "和有效期一起填。", Example: "2026-06-18", Width: 14) { Also = ["校准日期"] },
+            new(On, "须与有效期同时填写。", Example: "2026-06-18", Width: 14) { Also = ["校准日期"] },
             new(Until, "证书上的最后一天。", Example: "2027-06-17", Width: 14) { Also = ["有效期至", "校准有效期至", "检定有效期"] },
         ];
 
@@ -90,14 +90,14 @@ internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holder
             if (DeviceNumber.Validate(number) is { } numberFault)
                 cells.AddFault(numberFault);
             else if (storedNumbers.Contains(number))
-                cells.MarkKnown(Number, "台账已经有这个编号。");
+                cells.MarkKnown(Number, "台账已经有该编号。");
             else if (!placesByNumber.TryAdd(number, row.DescribePlace()))
-                cells.AddFault(Number, $"{placesByNumber[number]}已经有这个编号。");
+                cells.AddFault(Number, $"{placesByNumber[number]}已经有该编号。");
             if (
                 UserInput.ToHalfWidth(cells.Text(Count)) is not ['1' or '一', '台' or '套' or '部' or '件' or '个' or '辆' or '架']
                 && cells.ReadInteger(Count) is not (null or 1)
             )
-                cells.AddFault(Count, "每件装备有自己的编号和标签，请分成每件一行。");
+                cells.AddFault(Count, "每件装备均有独立的编号和标签，请每件填写一行。");
             var (kind, owner, calibration) = (ReadKind(cells), ReadOwner(cells, owners), ReadCalibration(cells, today));
             var state = ReadState(cells);
             var request = new RegisterDevice.Request(
@@ -114,7 +114,7 @@ internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holder
             cells.ReportStored(Number, number);
             if (kind is not null)
                 cells.ReportMatch(Kind, kind.Name);
-            cells.ReportFilled(Owner, owner?.ShortName, "没有填写，按本单位。");
+            cells.ReportFilled(Owner, owner?.ShortName, "未填写，按本单位。");
             cells.ReportFilled(State, "在库");
             if (calibration is not null)
                 cells.ReportStored(Needs, "是", "有检定记录。");
@@ -148,9 +148,9 @@ internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holder
         if (KindNames.FindKind(typed, standard.Equipment) is not { } kind)
         {
             var hint = KindNames.SuggestKinds(typed, standard.Equipment) is { Count: > 0 } nearest
-                ? $"可能是{string.Join("或者", nearest.Select(each => $"{each.Code} {each.Name}"))}；确实是的，请填写代码。"
-                : "对不上装备标准中的某一种，请从模板的下拉列表中选择，或者填写代码（如B06）。";
-            cells.AddFault(Kind, $"{hint}配件和成套装备里的单件不单独登记。");
+                ? $"可能是{string.Join("或者", nearest.Select(each => $"{each.Code} {each.Name}"))}；如确为，请填写代码。"
+                : "无法对应装备标准中的种类，请从模板的下拉列表中选择，或填写代码（如B06）。";
+            cells.AddFault(Kind, $"{hint}配件和成套装备中的单件不单独登记。");
             return null;
         }
         if (typed != kind.Name)
@@ -163,7 +163,7 @@ internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holder
     {
         var (typed, state) = (cells.Text(State), cells.Choice(State, States, EquipmentState.InStore));
         if (state == EquipmentState.Scrapped && typed is not ("报废" or "已报废"))
-            cells.AddFault(State, "报废后不能恢复。已经批准的请写“报废”；还没有批准的请写“在库”或者“维修”。");
+            cells.AddFault(State, "报废后不能恢复。已批准的请填写“报废”；如尚未批准，请填写“在库”或“维修”。");
         return state;
     }
 
@@ -173,10 +173,10 @@ internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holder
         var found = owners.FindAll(each =>
             key.Length == 0 ? each.Id == db.Caller.OrganisationId : UserInput.NameKey(each.Name) == key || UserInput.NameKey(each.ShortName) == key
         );
-        const string fault = "请填写管辖范围内一个单位的全称或者简称。";
+        const string fault = "请填写管辖范围内一个单位的全称或简称。";
         if (found is [var owner])
         {
-            cells.ReportFilled(Owner, owner.ShortName, "没有填写，记在本单位。");
+            cells.ReportFilled(Owner, owner.ShortName, "未填写，记在本单位。");
             return owner;
         }
         // A register of assets names departments within a unit.
@@ -193,7 +193,7 @@ internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holder
             int.Parse(month.Groups["month"].Value, CultureInfo.InvariantCulture),
             1
         );
-        cells.ReportStored(Bought, first.ToString("O", CultureInfo.InvariantCulture), "只写了年月，记为这个月的1日。");
+        cells.ReportStored(Bought, first.ToString("O", CultureInfo.InvariantCulture), "仅填写了年月，记为该月的1日。");
         return first;
     }
 
@@ -209,7 +209,7 @@ internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holder
         var certificate = UserInput.ToHalfWidth(cells.RequireLine(Certificate, 60));
         if (on is not { } first || until is not { } last)
         {
-            cells.AddFault(on is null ? On : Until, "检定日期和有效期都要填写，才知道哪些天的测量有效。");
+            cells.AddFault(on is null ? On : Until, "检定日期和有效期均须填写，以确定测量有效的期间。");
             return null;
         }
         if (DeviceCalibration.CheckDates(first, last, today) is { } fault)

@@ -112,7 +112,7 @@ internal static partial class ListDevices
         var (code, number) = (Code().Match(typed).Value.ToLowerInvariant(), typed.Split(':') is ["QJ", "E", var labelNumber, ..] ? labelNumber : typed);
         return await db.Set<Device>().AsNoTracking().FirstOrDefaultAsync(d => d.LabelCode == code || d.Number == number, ct) is { } device
             ? ToRow(device, await db.Set<LabelScan>().CountAsync(s => s.DeviceId == device.Id, ct), db.Now)
-            : Refusal.Of("equipment-unknown", "管辖范围内没有这件装备。请再扫一次，或者输入标签上的编号。");
+            : Refusal.Of("equipment-unknown", "管辖范围内没有该装备。请重新扫码，或输入标签上的编号。");
     }
 
     private static IQueryable<Device> QueryDevices(StaffDb db, ListQuery query, Filter filter)

@@ -24,7 +24,7 @@ internal static class OpenArchive
     {
         open.MapGet("/{code}", Read).Open().WithSummary("扫码查看装备的公开档案");
         open.MapGet("/{code}/files/{fileId}", DownloadFile).Open().WithSummary("下载装备公开档案的文件");
-        open.MapPost("/{code}/scans", Count).Open().LimitPerHour(120, "扫码太频繁，这一次没有计数。").WithSummary("记一次装备扫码");
+        open.MapPost("/{code}/scans", Count).Open().LimitPerHour(120, "扫码过于频繁，本次未计数。").WithSummary("记一次装备扫码");
     }
 
     /// <summary>The path contains the device's number for the field app, which reads it without a network.</summary>
@@ -36,7 +36,7 @@ internal static class OpenArchive
     private static async Task<Outcome<Archive>> Read(string code, StaffDb db, CancellationToken ct) =>
         await Find(db, code, ct) is { } d
             ? new Archive(d.Number, d.KindName, d.ModelName, d.IsGone(), d.CalibrationOn(db.Today), d.CalibratedUntil, (await LoadModel(db, d, ct)).ToGuide())
-            : Refusal.Of("label-unknown", "没有找到这个标签对应的装备，请重新扫码。").WithStatus(StatusCodes.Status404NotFound);
+            : Refusal.Of("label-unknown", "未找到该标签对应的装备，请重新扫码。").WithStatus(StatusCodes.Status404NotFound);
 
     private static async Task<Outcome<FileStreamHttpResult>> DownloadFile(
         string code,

@@ -8,9 +8,9 @@ internal static class Purchase
 
     public static Refusal? Validate(DateOnly? boughtOn, Money? price, DateOnly today) =>
         boughtOn > today || boughtOn?.Year < FirstYear
-            ? Refusal.OfField("equipment-bought", "boughtOn", "购置日期在今天以后，或者年份不对，请核对。")
+            ? Refusal.OfField("equipment-bought", "boughtOn", "购置日期在今天以后，或年份不正确，请核对。")
             : Validate(price);
 
     public static Refusal? Validate(Money? price) =>
-        price?.Yuan is < 0.01m or > MaxPrice ? Refusal.OfField("equipment-price", "price", "单价按元填写，应大于0、不超过1亿元；不知道的请留空。") : null;
+        price?.Yuan is < 0.01m or > MaxPrice ? Refusal.OfField("equipment-price", "price", "单价按元填写，应大于0、不超过1亿元；不详可留空。") : null;
 }

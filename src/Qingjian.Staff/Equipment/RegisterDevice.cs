@@ -10,13 +10,14 @@ internal static class RegisterDevice
         [FormField("种类")] string KindCode,
         [FormField("型号", MaxLength = 60, Hint = "同一型号的参数、视频、说明书和故障排除只需维护一次。")] string Model,
         [FormField("所属单位")] string OrganisationId,
-        [FormField("装备编号", Optional = true, MaxLength = DeviceNumber.MaxLength, Hint = "已有资产编号的照填，不填由系统编号。登记后不能再改。")]
+        [FormField("装备编号", Optional = true, MaxLength = DeviceNumber.MaxLength, Hint = "已有资产编号的照填，不填则由系统编号。登记后不能再改。")]
             string? Number = null,
         [FormField("出厂编号", Optional = true, MaxLength = 60)] string? Serial = null,
         [FormField("存放位置", Optional = true, MaxLength = 100, Example = "例如：装备室2号柜")] string? Location = null,
         [FormField("购置日期", Optional = true)] DateOnly? BoughtOn = null,
         [FormField("单价（元）", Optional = true)] Money? Price = null,
-        [FormField("需要检定", Optional = true, Hint = "测量用的仪器请打开：没有有效检定时不能借出，测得的数值不能作为证据。")] bool NeedsCalibration = false
+        [FormField("需要检定", Optional = true, Hint = "测量用的仪器请开启此项：没有有效检定时不能借出，测得的数值不能作为证据。")]
+            bool NeedsCalibration = false
     );
 
     internal sealed record Registered(string Id, string Number);
@@ -43,7 +44,7 @@ internal static class RegisterDevice
         else if (DeviceNumber.Validate(number) is { } numberFault)
             return numberFault;
         else if (await IsTaken())
-            return Refusal.OfField("equipment-number-taken", "number", $"编号{number}已经有装备在用，请核对，或者加上单位简称。");
+            return Refusal.OfField("equipment-number-taken", "number", $"编号{number}已被其他装备使用，请核对，或加上单位简称。");
         var device = CreateDevice(request, number, owner, await DeviceModel.FindOrAdd(db, kind, request.Model, ct), db.Now);
         await workflow.Commit(device, workflow.BeginCreate(device, "register", "登记入库", ct));
         return new Registered(device.Id, number);

@@ -2,7 +2,7 @@ namespace Qingjian.Staff.Equipment;
 
 internal sealed class TakeBackDevice : EntityAction<Device, EmptyRequest>
 {
-    public override Refusal? StateRefusal(Device entity) => Refusal.Of("equipment-not-lent", $"装备现在是“{entity.State.InChinese()}”，没有借出，不用归还。");
+    public override Refusal? StateRefusal(Device entity) => Refusal.Of("equipment-not-lent", $"装备现在是“{entity.State.InChinese()}”，未借出，无需归还。");
 
     public override Task<Refusal?> Execute(Device entity, EmptyRequest request, UnitOfWork work)
     {

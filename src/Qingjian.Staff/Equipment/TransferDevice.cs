@@ -21,7 +21,7 @@ internal sealed class TransferDevice(Holders holders) : EntityAction<Device, Tra
             return Refusal.OfField("transfer-holder", "organisationId", "请选择管辖范围内的另一个单位。");
         // Records refer to a device by its number within its city; after a transfer to another city, the old city's records would lose their warning.
         if (receiver.Division[..4] != entity.Division[..4])
-            return Refusal.OfField("transfer-city", "organisationId", "只能在本市范围内调拨；调往外市的，请对方用新的编号登记。");
+            return Refusal.OfField("transfer-city", "organisationId", "只能在本市范围内调拨；如调往外市，请对方用新的编号登记。");
         work.AddHistory($"由{entity.OrganisationName}调拨给{receiver.ShortName}");
         (entity.Division, entity.OrganisationId, entity.OrganisationName, entity.Location) = (
             receiver.Division,

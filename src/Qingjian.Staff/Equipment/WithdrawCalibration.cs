@@ -12,7 +12,7 @@ internal sealed class WithdrawCalibration : EntityAction<Device, WithdrawCalibra
     public override Task<Refusal?> Execute(Device entity, Request request, UnitOfWork work)
     {
         if (entity.Calibrations.Find(each => each.WithdrawnFor is null && each.Certificate == UserInput.ToHalfWidth(request.Certificate)) is not { } mistaken)
-            return Task.FromResult<Refusal?>(Refusal.OfField("calibration-unknown", "certificate", "这件装备没有这个编号的检定记录，请核对。"));
+            return Task.FromResult<Refusal?>(Refusal.OfField("calibration-unknown", "certificate", "该装备没有该编号的检定记录，请核对。"));
         entity.SetCalibrations(entity.Calibrations.ConvertAll(each => each == mistaken ? each with { WithdrawnFor = UserInput.Text(request.Reason) } : each));
         work.AddHistory($"撤销检定记录{mistaken.Certificate}");
         return Task.FromResult<Refusal?>(null);

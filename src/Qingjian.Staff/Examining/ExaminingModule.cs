@@ -27,11 +27,11 @@ internal static class ExaminingModule
             .Corrects<Exam>(it =>
                 it.RequiresAny(Permission.RunTraining)
                     .Field(x => x.Title)
-                    .NotCorrected("题数、分值和时间对所有考生必须相同。设错的请提前结束，重新安排。")
+                    .NotCorrected("题数、分值和时间对所有考生必须相同。如设置有误，请提前结束，重新安排。")
                     .WithdrawnBy("close")
             )
             .AddWorkflow<StaffDb, Sitting>(SittingStateMachine.Table)
-            .Corrects<Sitting>(it => it.CorrectedBy("correct").NotWithdrawn("答卷是本人考过的记录。"));
+            .Corrects<Sitting>(it => it.CorrectedBy("correct").NotWithdrawn("答卷是本人的考试记录。"));
 
     public static void MapExamining(this IEndpointRouteBuilder app)
     {

@@ -13,12 +13,12 @@ internal sealed class GuideFiles(FileStore store, CallerContext caller)
     {
         List<string> requestedIds = [.. (ids ?? []).Distinct()];
         if (requestedIds.Count > MaxFiles)
-            return Refusal.OfField("guide-files-many", field, $"一处最多放{MaxFiles}个文件，请去掉一些。");
+            return Refusal.OfField("guide-files-many", field, $"每处最多上传{MaxFiles}个文件，请移除部分文件。");
         var ownUploads = (await store.Find(requestedIds, ct)).Where(file => file.By == caller.Current.PersonId);
         List<GuideFile> allowedFiles = [.. attached, .. ownUploads.Select(file => new GuideFile(file.Id, file.Name, file.Size, file.Sha256, file.Type))];
         List<GuideFile> resolvedFiles = [.. requestedIds.Select(id => allowedFiles.Find(file => file.Id == id)).OfType<GuideFile>()];
         if (resolvedFiles.Count < requestedIds.Count)
-            return Refusal.OfField("guide-file-unknown", field, "有文件没有找到，或者不是您上传的，请重新上传。");
+            return Refusal.OfField("guide-file-unknown", field, "部分文件未找到，或不是您上传的，请重新上传。");
         return resolvedFiles;
     }
 

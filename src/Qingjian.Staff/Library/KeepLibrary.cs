@@ -11,15 +11,15 @@ internal sealed class KeepLibrary(StaffDb db, EquipmentLaw law, IDivisions divis
         [FormField("类别")] LibraryShelf Shelf,
         [FormField("标题", MaxLength = 80)] string Title,
         [FormField("内容", MaxLength = 10_000)] string Text,
-        [FormField("装备种类", Optional = true, Example = "可以选几种")] IReadOnlyList<string> Kinds,
-        [FormField("行业", Optional = true, Example = "可以选几个")] IReadOnlyList<string> Industries,
+        [FormField("装备种类", Optional = true, Example = "可多选")] IReadOnlyList<string> Kinds,
+        [FormField("行业", Optional = true, Example = "可多选")] IReadOnlyList<string> Industries,
         [FormField("视频、图片和文档", Optional = true)] IReadOnlyList<string> FileIds,
         long Version = 0
     ) : IRequest;
 
     internal sealed record Kept(string Id);
 
-    private static Refusal KeptByOthers => Refusal.Of("library-of-others", "这份资料由其他单位维护，请联系该单位或者上级修改。");
+    private static Refusal KeptByOthers => Refusal.Of("library-of-others", "该资料由其他单位维护，请联系该单位或上级修改。");
 
     [Signals("library")]
     public static Task<Outcome<Kept>> Add([Validated] Request request, StaffDb db, KeepLibrary library, CancellationToken ct)

@@ -22,17 +22,17 @@ internal static class PracticeModule
                         Task.FromResult(
                             correction.Entity.People > 0 && correction.Entity.People <= correction.GetOldValue(x => x.People)
                                 ? null
-                                : Refusal.OfField("correction-value", "people", "人数只能减少，至少为1。要增加的请另行预约。")
+                                : Refusal.OfField("correction-value", "people", "人数只能减少，至少为1。如需增加，请另行预约。")
                         )
                     )
-                    .NotCorrected("改日期或者增加人数要占用新的名额，请重新预约。")
+                    .NotCorrected("修改日期或增加人数需占用新的名额，请重新预约。")
                     .WithdrawnBy("cancel")
             )
             .AddWorkflow<StaffDb, Scene>(SceneStateMachine.Table)
             .Corrects<Scene>(it => it.CorrectedBy("amend", "place-spots").WithdrawnBy("withdraw"))
             .AddAttachments<StaffDb, Scene>(nameof(Scene.Pictures), Permission.ReadPeople)
             .AddWorkflow<StaffDb, SceneRun>(RunStateMachine.Table)
-            .Corrects<SceneRun>(it => it.NotCorrected("成绩由作答算出，可以再练一次。").NotWithdrawn("每一次实训都如实计入次数。"));
+            .Corrects<SceneRun>(it => it.NotCorrected("成绩根据作答计算，可重新实训。").NotWithdrawn("每次实训均如实计入次数。"));
 
     public static void MapPractice(this ModelBuilder model)
     {

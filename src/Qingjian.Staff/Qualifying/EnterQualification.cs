@@ -13,14 +13,14 @@ internal static class EnterQualification
         [FormField("证书编号", MaxLength = 60)] string Number,
         [FormField("发证单位", Picker = Picker.Unit, MaxLength = 100)] string Issuer,
         [FormField("取得日期")] DateOnly ValidFrom,
-        [FormField("有效期止", Optional = true, Hint = "长期有效的不填；岗位培训的期限按规定计算，也不填。")] DateOnly? ValidUntil = null,
+        [FormField("有效期止", Optional = true, Hint = "长期有效的无需填写；岗位培训的期限按规定计算，也不填。")] DateOnly? ValidUntil = null,
         [FormField("装备", Optional = true, Hint = "类别为装备操作的选择。")] string? DeviceKind = null
     );
 
     internal sealed record Entered(string Id);
 
     /// <summary>A qualification decides who is dispatched, so nobody may enter or withdraw their own.</summary>
-    public static readonly Refusal OwnQualification = Refusal.Of("own-qualification", "本人的资格不能由本人登记或者撤销，请其他管理人员办理。");
+    public static readonly Refusal OwnQualification = Refusal.Of("own-qualification", "本人的资格不能由本人登记或撤销，请其他管理人员办理。");
 
     [Signals("people", "inbox")]
     public static async Task<Outcome<Entered>> Handle(
@@ -57,7 +57,7 @@ internal static class EnterQualification
         await db.ClaimUnique(["qualification", person.Id], ct);
         var existing = (await terms.LoadHeld([person.Id], today, ct))[person.Id].Select(held => held.Row);
         if (existing.Any(q => q.WithdrawnFor is null && (q.Number, q.Kind, q.DeviceKind, q.ValidFrom) == (row.Number, row.Kind, row.DeviceKind, row.ValidFrom)))
-            return Refusal.OfField("qualification-twice", "number", $"{person.Name}的这份证书已经登记过了。登记有误的，请先撤销。");
+            return Refusal.OfField("qualification-twice", "number", $"{person.Name}的该证书已经登记。如登记有误，请先撤销。");
         db.Qualifications.Add(row);
         await db.Commit(new AuditRecord("qualification.enter", "person", person.Id, $"登记{person.Name}的{row.Kind.InChinese()}资格：{row.Title}"), ct);
         return new Entered(row.Id);
@@ -71,17 +71,17 @@ internal static class EnterQualification
             { Kind: QualificationKind.PostTraining, ValidUntil: not null } => Refusal.OfField(
                 "qualification-days",
                 "validUntil",
-                "岗位培训的期限按规定计算，请不要填写有效期止。"
+                "岗位培训的期限按规定计算，请勿填写有效期止。"
             ),
             { Kind: QualificationKind.Device } when standard.Find(request.DeviceKind ?? "") is null => Refusal.OfField(
                 "qualification-device",
                 "deviceKind",
-                "请选择这项资格可以操作的装备。"
+                "请选择该项资格可以操作的装备。"
             ),
             { Kind: not QualificationKind.Device, DeviceKind.Length: > 0 } => Refusal.OfField(
                 "qualification-device",
                 "deviceKind",
-                "选了装备的，类别请选“装备操作”。"
+                "选择装备时，类别请选择“装备操作”。"
             ),
             _ => null,
         };

@@ -15,7 +15,7 @@ internal sealed class QualificationSet(StaffDb db) : IDataset
             Dimension.SingleValued<Row>("kind", "类别", row => Member.OfEnum<QualificationKind>(row.Held.Kind)),
             Dimension.SingleValued<Row>("tier", "等级", row => Member.OfEnum<Tier>(row.Held.Tier)),
         ],
-        Measures = [Measure.Count<Row>("count", "培训合格人次", "人次", "经考试合格或者登记了证书的培训，撤销的不计", _ => true)],
+        Measures = [Measure.Count<Row>("count", "培训合格人次", "人次", "经考试合格或登记了证书的培训，撤销的不计", _ => true)],
     };
 
     public DatasetModel Model => TrainingModel;

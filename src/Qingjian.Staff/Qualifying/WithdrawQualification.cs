@@ -12,7 +12,7 @@ internal static class WithdrawQualification
         if (row is null || await personnel.Find(row.PersonId, ct) is not { } person)
             return Refusal.NotFound;
         if (row.WithdrawnFor is not null)
-            return Refusal.Of("qualification-withdrawn", "这项资格已经撤销。");
+            return Refusal.Of("qualification-withdrawn", "该项资格已经撤销。");
         if ((db.Caller.Is(person.Id) ? EnterQualification.OwnQualification : FormFields.Validate(request)) is { } fault)
             return fault;
         db.ExpectVersion(row, request.Version);

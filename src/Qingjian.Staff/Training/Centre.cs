@@ -18,5 +18,5 @@ internal static class Centre
     }
 
     public static Refusal? CheckRunBy(string division, Caller caller) =>
-        IsRunBy(division, caller) ? null : Refusal.OfCaller("training-centre", "这一步由开设课程的单位办理。");
+        IsRunBy(division, caller) ? null : Refusal.OfCaller("training-centre", "该步骤由开设课程的单位办理。");
 }

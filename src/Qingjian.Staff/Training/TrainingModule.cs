@@ -18,7 +18,7 @@ internal static class TrainingModule
             .AddWorkflow<StaffDb, TrainingOrder>(TrainingOrderStateMachine.Table)
             .Corrects<TrainingOrder>(it =>
                 it.RequiresAny(Permission.KeepStaffFiles)
-                    .NotWhen(x => x.State != TrainingOrderState.Ordered, "点单已经安排或者结束，请联系培训班的组织者。")
+                    .NotWhen(x => x.State != TrainingOrderState.Ordered, "点单已经安排或结束，请联系培训班的组织者。")
                     .Field(x => x.People)
                     .Field(x => x.Manner)
                     .Field(x => x.WishedBy)
@@ -28,7 +28,7 @@ internal static class TrainingModule
             .AddWorkflow<StaffDb, TrainingSession>(TrainingSessionStateMachine.Table)
             .Corrects<TrainingSession>(it =>
                 it.RequiresAny(Permission.RunTraining)
-                    .NotWhen(x => x.State is TrainingSessionState.Held or TrainingSessionState.Cancelled, "培训班已经结束。出勤记错的请重新登记出勤。")
+                    .NotWhen(x => x.State is TrainingSessionState.Held or TrainingSessionState.Cancelled, "培训班已经结束。如出勤记录有误，请重新登记出勤。")
                     .Field(x => x.Place)
                     .Field(x => x.Manner)
                     .Field(x => x.StartsAt)

@@ -128,7 +128,7 @@ public abstract class AdministrationTests(HostFixture host) : IDisposable
         (job.Text("state"), job.Text("fault"), job.Text("machine")).ShouldBe(("failed", "磁盘已满", "second"));
         (await Second()).Each("parts", "name").ShouldBe(["磁盘", "存证日志", "定时任务", "时钟", "密封密钥", "存证密钥", "数采仪接入", "版本"]);
         host.Clock.Set(own.At.AddMinutes(6));
-        (await Second()).Each("parts", "figure").ShouldBe(["没有音讯"]);
+        (await Second()).Each("parts", "figure").ShouldBe(["失去联系"]);
 
         async Task<JsonElement> Second() => Where(await admin.GetAsync("/api/system-health").Done(), "programs", "machine", "second");
     }

@@ -64,7 +64,7 @@ public abstract class FigureTests(ReleasedHost host)
         }
         faults.Distinct().ShouldBeEmpty();
         some.Count.ShouldBeGreaterThan(15);
-        new[] { "超标判定", "小时超标", "断线数采仪", "下发", "超限小时", "企业反馈", "登记线索", "超过限值" }.ShouldBeSubsetOf(some);
+        new[] { "超标判定", "小时超标", "断线数采仪", "下发", "高于限值小时数", "企业反馈", "登记线索", "超过限值" }.ShouldBeSubsetOf(some);
     }
 
     // Two silences of one logger, which nobody had in those days.

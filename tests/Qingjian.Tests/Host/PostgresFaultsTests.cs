@@ -8,7 +8,7 @@ namespace Qingjian.Tests.Host;
 public sealed class PostgresFaultsTests
 {
     [Theory]
-    [InlineData("28P01", "不接受这个用户名或口令")]
+    [InlineData("28P01", "不接受这个用户名或密码")]
     [InlineData("53300", "max_connections")]
     [InlineData("57P03", "请稍后再启动清鉴")]
     [InlineData("25006", "只读")]

@@ -52,7 +52,7 @@ public abstract class JoinedAccountTests(HostFixture host)
 
         await host.Join(loose, scene.Li);
 
-        (await li.Take(task, "accept").Refused()).Problem.Text("title").ShouldBe("李执法已申报对这家企业回避，请派发人改派（行政处罚法第四十三条）。");
+        (await li.Take(task, "accept").Refused()).Problem.Text("title").ShouldBe("李执法已申报对该企业回避，请派发人改派（行政处罚法第四十三条）。");
     }
 
     [Fact]

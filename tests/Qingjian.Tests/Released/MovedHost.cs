@@ -39,7 +39,7 @@ public sealed class MovedHost() : ReleasedHost(StorageKind.Postgres)
             running.LockFolder();
             (await MoveToPostgres.Run(settings, TextWriter.Null)).ShouldBe(MoveToPostgres.RunAgain);
         }
-        (await Should.ThrowAsync<UnfitStoreException>(() => fresh.VerifyUsable(default))).Message.ShouldContain("还在迁入");
+        (await Should.ThrowAsync<UnfitStoreException>(() => fresh.VerifyUsable(default))).Message.ShouldContain("仍在迁入");
 
         await using (var connection = new SqliteConnection(old.SqliteConnectionString))
         {

@@ -18,8 +18,8 @@ public sealed class UserInputTests
     [InlineData("1.2×103", "指数不是上标")]
     [InlineData("0,5", "逗号")]
     [InlineData("0，75", "逗号")]
-    [InlineData("6月9日", "变成了日期")]
-    [InlineData("2026-06-09", "变成了日期")]
+    [InlineData("6月9日", "转换为日期")]
+    [InlineData("2026-06-09", "转换为日期")]
     [InlineData("约50", "不是数字")]
     public void Numbers(string typed, string right) => Said(UserInput.ReadNumber(typed), n => n.ToString(CultureInfo.InvariantCulture)).ShouldContain(right);
 
@@ -38,7 +38,7 @@ public sealed class UserInputTests
     [InlineData("+86 139 0000 005", "位数不正确")]
     [InlineData("139000000521", "位数不正确")]
     [InlineData("0914-231234", "位数不正确")]
-    [InlineData("打听中", "不像电话号码")]
+    [InlineData("打听中", "格式不正确")]
     public void Telephones(string typed, string right) => Said(UserInput.ReadPhone(typed), phone => phone).ShouldContain(right);
 
     [Theory]
@@ -85,7 +85,7 @@ public sealed class UserInputTests
     [InlineData("2026-01-31", "2026-01-31 00:00:00")]
     [InlineData("2026-01-31T00:00:00Z", "2026-01-31 08:00:00")]
     [InlineData("46053.5", "2026-01-31 12:00:00")]
-    [InlineData("2026-01-31 25:00", "时刻不对")]
+    [InlineData("2026-01-31 25:00", "时刻不正确")]
     [InlineData("13:05", "不是日期")]
     public void Moments(string typed, string right) =>
         Said(UserInput.ReadMoment(typed), at => at.ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture)).ShouldContain(right);

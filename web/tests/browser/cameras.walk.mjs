@@ -70,7 +70,7 @@ test('cameras: one that wants an account plays once it has it', async () => {
   await page.getByLabel('账号', { exact: true }).fill('admin')
   await page.getByLabel('密码', { exact: true }).fill('wrong')
   await press('保存')
-  await office.see('账号或者密码不对')
+  await office.see('账号或密码不正确')
   await picture('account')
   await page.getByLabel('密码', { exact: true }).fill('p@ss#1')
   await press('保存')
@@ -102,7 +102,7 @@ test('cameras: a clip is kept and plays', async () => {
 
 test('cameras: H.265 is explained, and still gives a picture', async () => {
   await open('新装枪机')
-  await office.see('视频编码是 H.265，这个浏览器不能播放')
+  await office.see('视频编码是 H.265，该浏览器不能播放')
   await press('看当前图片')
   await until('the picture', () => page.getByAltText('新装枪机的图片').evaluate(image => image.naturalWidth === 96), 60)
   await picture('h265')

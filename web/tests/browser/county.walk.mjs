@@ -83,7 +83,7 @@ async function enterElsewhere() {
   const lead = await line.desk(staff.lead)
   await visit(lead, '/outside-systems')
   await lead.getByRole('button', { name: /^本局要录行政处罚案件办理信息系统/ }).click()
-  await fill(lead, '几个工作日内录入', '7')
+  await fill(lead, '录入时限（工作日）', '7')
   await submit(lead, '保存')
   await picture(lead, 'county/30-systems')
   const page = await line.desk(officer)

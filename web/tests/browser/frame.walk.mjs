@@ -12,7 +12,7 @@ async function wrongPassword() {
   const said = await page.locator('[role=alert]:visible').textContent()
   const coded = await page.locator('[role=alert]:visible a[href="/help/sign-in-failed"]', { hasText: '错误代码' }).count() > 0
   await context.close()
-  return [...(coded ? [] : ['the refusal has no code']), ...(/锁定|不对/.test(said) ? [] : [`said: ${said}`])]
+  return [...(coded ? [] : ['the refusal has no code']), ...(/锁定|不正确/.test(said) ? [] : [`said: ${said}`])]
 }
 
 async function demoCardFills() {

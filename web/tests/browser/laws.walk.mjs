@@ -95,7 +95,7 @@ async function report() {
   const page = await open('zhifa1', line.leak)
   await doAct(page, '提交调查报告', async () => {
     for (const box of await page.locator('.form-field:visible', { hasText: /调查经过|调查结论|的理由/ }).locator('input, textarea').all()) await box.fill('现场检查时已经核对。')
-    await tick(page, '违法行为已经改正或者终止')
+    await tick(page, '违法行为已经改正或终止')
   }, '提交调查报告')
   await doAct(await open('anshen', line.leak), '审查通过', async () => examine(await desk('anshen'), '审查结论', '同意。'), '审查通过')
   const head = await open('juzhang', line.leak)
@@ -148,13 +148,13 @@ async function sample() {
     await setDay(page, '采样日期', today())
     await choose(page, '采样方式', '日均值')
     await choose(page, '当事人是否在场')
-    const typed = { 实际的样品数: '1', 采样点位: '总排口', 采样人员: '周平、吴静', 在场人或者见证人: '厂长', 资质认定证书: '222712050001' }
+    const typed = { 实际的样品数: '1', 采样点位: '总排口', 采样人员: '周平、吴静', 在场人或见证人: '厂长', 资质认定证书: '222712050001' }
     for (const [label, text] of Object.entries(typed)) await fill(page, label, text)
     await setDay(page, '证书有效期至', inDays(300))
     for (const word of ['点位符合', '上岗资格', '资质认定的范围']) await tick(page, word)
     await picture(page, 'laws/8-sampling')
   }, '登记采样情况')
-  await expectText(page, '要求12个样品，只采了1个')
+  await expectText(page, '要求12个样品，仅采集1个')
   await doAct(page, '对应证据', async () => {
     await page.getByText('不能证明').first().waitFor()
     await picture(page, 'laws/9-elements')

@@ -144,7 +144,7 @@ async function refusedHandoverIsShown() {
   await phone.tap('不在名录里')
   await phone.tap('登记交接')
   await phone.tap('有记录未被接收')
-  await phone.see('还没有这个瓶号的样品')
+  await phone.see('尚无该瓶号的样品')
   await phone.picture('refused')
   await phone.exactly('更正')
   await phone.picture('refused-correction')
@@ -218,14 +218,14 @@ test('phone: a notebook with a damaged note is refused, corrected in a copy, sig
     await result(store.objectStore('notes').put({ notebookId, n: count, sealed: new Uint8Array(40) }))
   }, id)
   wire.down = false
-  await phone.see('损坏了')
+  await phone.see('损坏')
   await phone.picture('notebook-refused')
   await phone.page.locator('.strip').click()
   await phone.see('手机里的记录')
   await phone.picture('notebook-refused-list')
 
   phone.page.once('dialog', dialog => dialog.accept())
-  await phone.page.locator('.note', { hasText: '损坏了' }).getByRole('button', { name: '更正' }).click()
+  await phone.page.locator('.note', { hasText: '损坏' }).getByRole('button', { name: '更正' }).click()
   await phone.see('未能复制')
   const copy = new URL(phone.page.url()).pathname.split('/')[3]
   await conclude(phone, true)
@@ -234,6 +234,6 @@ test('phone: a notebook with a damaged note is refused, corrected in a copy, sig
   await ask(`/api/notebooks/${copy}/adopt`, { version: (await ask(`/api/notebooks/${copy}`)).version, reason: '原记录在手机里损坏' })
   expect((await ask(`/api/tasks/${secondTask.id}`)).state).toBe('feedback')
   await phone.page.locator('.strip').click()
-  await expect(phone.page.getByText('损坏了')).toHaveCount(0)
+  await expect(phone.page.getByText('损坏')).toHaveCount(0)
   expect(faults).toEqual([])
 })

@@ -43,7 +43,7 @@ async function run() {
   await visit(page, `/data-releases/${release}`)
   await press(page, '说明差异')
   await page.locator('.el-dialog:visible').waitFor()
-  await choose(page, '以哪个部门为准', '生态环境')
+  await choose(page, '采信部门', '生态环境')
   await fill(page, '差异原因', '两口井取水的含水层不同')
   await submit(page, '保存说明')
   await page.getByText('以此为准').waitFor()

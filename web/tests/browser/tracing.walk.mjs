@@ -20,7 +20,7 @@ async function run() {
   await engineer.context.close()
 
   await visit(page, `/tracings/${id}`)
-  await page.getByText('这3个小时都处在上风向').waitFor()
+  await page.getByText('这3个小时均处于上风向').waitFor()
   await press(page, '发起快速响应任务')
   await page.locator('h1').getByText('待派发').waitFor()
   await settled(page)

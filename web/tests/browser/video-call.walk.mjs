@@ -148,7 +148,7 @@ test('call: hanging up switches the devices off, and the clip plays on the task'
   await clip.scrollIntoViewIfNeeded()
   await clip.evaluate(video => video.play())
   await until('picture and sound of the clip', () => clip.evaluate(video => video.webkitDecodedFrameCount > 5 && video.webkitAudioDecodedByteCount > 0), 60)
-  await expect(desk.locator('.call-clips')).not.toContainText(/不完整|只录到声音|没有录到/)
+  await expect(desk.locator('.call-clips')).not.toContainText(/不完整|只录到声音|未录到/)
   await picture('call-clips')
 })
 

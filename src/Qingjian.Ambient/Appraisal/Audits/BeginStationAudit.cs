@@ -24,7 +24,7 @@ internal static class BeginStationAudit
         if (await db.Set<Laboratory>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == request.LaboratoryId, ct) is not { } station)
             return Refusal.OfField("lab-station", "laboratoryId", "请选择管辖范围内的监测站。");
         if (db.Caller.Division.Length >= 6 || db.Caller.OrganisationId == station.Id)
-            return Refusal.OfField("station-audit-own", "laboratoryId", "不能核查自己的监测站，请由市级或者省级的其他单位核查。");
+            return Refusal.OfField("station-audit-own", "laboratoryId", "不能核查本单位的监测站，请由市级或省级的其他单位核查。");
         if (db.Today is var today && (request.Day > today || request.Day < today.AddYears(-1)))
             return Refusal.OfField("station-audit-day", "day", "核查日期应在过去一年之内，请改正。");
         var audit = new StationAudit

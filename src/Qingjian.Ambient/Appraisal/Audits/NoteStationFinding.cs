@@ -5,7 +5,7 @@ internal sealed class NoteStationFinding : EntityAction<StationAudit, NoteStatio
 {
     internal sealed record Request(
         long Version,
-        [FormField("程度", Hint = "影响数据真实或者准确的是严重问题。")] StationFault Severity,
+        [FormField("程度", Hint = "影响数据真实或准确的是严重问题。")] StationFault Severity,
         [FormField("问题", MaxLength = 500)] string Text
     ) : IRequest;
 

@@ -72,7 +72,7 @@ internal sealed class StationAudit : IStateful<StationAuditState>
         && caller.OrganisationId != LaboratoryId
         && Mendings.All(each => !caller.Is(each.PersonId))
             ? null
-            : Refusal.Of("station-audit-auditor", "这一步由核查方办理；被核查的监测站请等待反馈或者复核。");
+            : Refusal.Of("station-audit-auditor", "该步骤由核查方办理；被核查的监测站请等待反馈或复核。");
 
     public InboxSummary DescribeForInbox() =>
         new(

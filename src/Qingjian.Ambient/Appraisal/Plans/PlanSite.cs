@@ -24,7 +24,7 @@ internal sealed class PlanSite(ISites sites) : EntityAction<MonitoringPlan, Plan
             .. sites.FactorsOf(site.Kind).Where(f => request.Factors.Contains(f.Code)).Select(f => new PlannedFactor(f.Code, f.Name)),
         ];
         if (factors.Count == 0 || factors.Count < request.Factors.Distinct().Count())
-            return Refusal.OfField("monitoring-plan-factors", "factors", "请从这类点位的项目中至少选择一项。");
+            return Refusal.OfField("monitoring-plan-factors", "factors", "请从该类点位的项目中至少选择一项。");
         if (request.FirstMonth < 1 || request.LastMonth > 12 || request.FirstMonth > request.LastMonth)
             return Refusal.OfField("monitoring-plan-months", "lastMonth", "月份应在1到12之间，结束不早于开始。");
         var line = new MonitoringTask(site.Id, site.Name, request.Pace, factors, request.FirstMonth, request.LastMonth);

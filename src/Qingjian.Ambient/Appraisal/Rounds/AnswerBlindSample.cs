@@ -14,7 +14,7 @@ internal sealed class AnswerBlindSample : EntityAction<BlindRound, AnswerBlindSa
     public override Task<Refusal?> Guard(BlindRound entity, UnitOfWork work) =>
         Task.FromResult(
             work.Caller.Is(entity.OrganiserId) ? Refusal.Of("blind-organiser", "您知道标准值，不能报送结果，请由监测站的人员报送。")
-            : work.Now > entity.DueAt ? Refusal.Of("blind-late", "已经过了截止日期，不能再报送；请等待揭晓。")
+            : work.Now > entity.DueAt ? Refusal.Of("blind-late", "已过截止日期，不能再报送；请等待揭晓。")
             : null
         );
 

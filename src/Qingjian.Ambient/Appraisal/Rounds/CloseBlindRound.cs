@@ -8,7 +8,7 @@ internal sealed class CloseBlindRound(LaboratoryLaw law) : EntityAction<BlindRou
     public override Task<Refusal?> Guard(BlindRound entity, UnitOfWork work) =>
         Task.FromResult(
             work.Now <= entity.DueAt && entity.Answers.Count(each => each.Value is null) is > 0 and var waiting
-                ? Refusal.Of("blind-waiting", $"还有{waiting}个监测站没有报送，请等到报齐或者截止之后。")
+                ? Refusal.Of("blind-waiting", $"还有{waiting}个监测站未报送，请待全部报送或截止后办理。")
                 : null
         );
 

@@ -10,7 +10,7 @@ internal static class SendBlindSamples
 
     internal sealed record Request(
         [FormField<BlindRound>(Example = "例如：第四季度氨氮盲样考核")] string Title,
-        [FormField("项目", MaxLength = 40, Hint = "辖区内通过这个项目资质认定的监测站都参加，您所在的站除外。")] string Item,
+        [FormField("项目", MaxLength = 40, Hint = "辖区内通过该项目资质认定的监测站均参加，您所在的站除外。")] string Item,
         [FormField("单位", MaxLength = 20, Example = "例如：mg/L")] string Unit,
         [FormField("标准值", Hint = "揭晓之前对所有人隐藏，也不能修改，请对照证书核对。")] decimal TrueValue,
         [FormField("报送截止日期")] DateOnly Due,
@@ -26,7 +26,7 @@ internal static class SendBlindSamples
         if (ValidateRequest(request, today) is { } fault)
             return fault;
         if (db.Caller.Division.Length >= 6)
-            return Refusal.Of("blind-level", "盲样考核由市级或者省级单位组织，请联系上级。");
+            return Refusal.Of("blind-level", "盲样考核由市级或省级单位组织，请联系上级。");
         var accreditedLabIds = (await db.Set<AccreditedItem>().AsNoTracking().ToListAsync(ct))
             .Where(item => item.IsValidOn(today) && ItemName.IsSame(item.Name, request.Item) && item.LaboratoryId != db.Caller.OrganisationId)
             .Select(item => item.LaboratoryId)
@@ -37,7 +37,7 @@ internal static class SendBlindSamples
             .OrderBy(each => each.Division)
             .ToListAsync(ct);
         if (stations.Count == 0)
-            return Refusal.OfField("blind-nobody", "item", "辖区内没有其他监测站通过这个项目的资质认定，请换一个项目，或者先登记认定项目。");
+            return Refusal.OfField("blind-nobody", "item", "辖区内没有其他监测站通过该项目的资质认定，请更换项目，或先登记认定项目。");
         var round = new BlindRound
         {
             Id = NewId.Make(),

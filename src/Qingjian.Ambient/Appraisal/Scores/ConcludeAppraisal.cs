@@ -3,7 +3,7 @@ namespace Qingjian.Ambient.Appraisal.Scores;
 /// <summary>审定: approves the appraisal, after which the counties can read it too.</summary>
 internal sealed class ConcludeAppraisal : EntityAction<YearAppraisal, ConcludeAppraisal.Request>
 {
-    internal sealed record Request(long Version, [FormField("审定意见", MaxLength = 1000, Hint = "审定后各区县都能看到评分表和这条意见。")] string Conclusion)
+    internal sealed record Request(long Version, [FormField("审定意见", MaxLength = 1000, Hint = "审定后各区县均可查看评分表和该条意见。")] string Conclusion)
         : IRequest;
 
     public override Task<Refusal?> Guard(YearAppraisal entity, UnitOfWork work) =>

@@ -15,7 +15,7 @@ internal sealed class ScoreCounties(AmbientDb db, AppraisalLaw law, PlanCompleti
     public async Task<Outcome<CountyScores>> CalculateSheet(int year, CancellationToken ct)
     {
         if (year < FirstYear || year > db.Today.Year)
-            return Refusal.OfField("appraisal-year", "year", "请选择今年或者以前的年度。");
+            return Refusal.OfField("appraisal-year", "year", "请选择今年或以前的年度。");
         var version = law.RulesFor(year);
         var rules = version.Body;
         List<CountyRow> countyRows = [.. await LoadPlanRows(year, ct), .. await LoadRoundRows(year, ct), .. await LoadAuditRows(year, rules, ct)];
@@ -33,7 +33,7 @@ internal sealed class ScoreCounties(AmbientDb db, AppraisalLaw law, PlanCompleti
             version.Title,
             version.Sha256,
             rules.ExampleOnly,
-            "每项指标按达到满分线的比例得分。没有数据的指标不算0分，也不计权重，其余指标折算为百分制；"
+            "每项指标按达到满分线的比例得分。没有数据的指标不按0分计，也不计权重，其余指标折算为百分制；"
                 + $"有数据的权重不足{rules.LeastWeight}的区县不计分、不排名。得分保留一位小数，相同的并列。",
             [.. rules.Indicators.Select(each => new CountyScores.Indicator(each.Measure, each.Weight, each.Full, Definition(each.Measure, rules)))],
             [.. ranked.OrderByDescending(county => county.Points)]
@@ -65,9 +65,9 @@ internal sealed class ScoreCounties(AmbientDb db, AppraisalLaw law, PlanCompleti
     private static string Definition(AppraisalMeasure measure, AppraisalRules rules) =>
         measure switch
         {
-            AppraisalMeasure.Plan => "已批准的方案中，有手工监测值的项次 ÷ 应测项次。一个点位的一个项目在一个周期里算一项次，只算已经结束的周期。",
-            AppraisalMeasure.Capture => "已批准的方案中，自动点位有有效值的项次 ÷ 应有项次。一个项目在一个时段里算一项次，只算已经结束的时段。",
-            AppraisalMeasure.Control => "当年发放并已揭晓的盲样考核中，满意的次数 ÷ 应参加的次数。没有报送的不算满意。",
+            AppraisalMeasure.Plan => "已批准的方案中，有手工监测值的项次 ÷ 应测项次。一个点位的一个项目在一个周期中计一项次，仅计已经结束的周期。",
+            AppraisalMeasure.Capture => "已批准的方案中，自动点位有有效值的项次 ÷ 应有项次。一个项目在一个时段中计一项次，仅计已经结束的时段。",
+            AppraisalMeasure.Control => "当年发放并已揭晓的盲样考核中，满意的次数 ÷ 应参加的次数。未报送的不计为满意。",
             _ => "当年已经反馈的质量核查的平均分。每次100分，"
                 + $"{string.Join("，", rules.Deductions.Select(each => $"每个{each.Key.InChinese()}问题扣{each.Value}分"))}，扣完为止。",
         };

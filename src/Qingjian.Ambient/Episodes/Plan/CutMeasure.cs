@@ -27,7 +27,7 @@ internal sealed partial record CutMeasure(int? Percent, string Wording, string? 
             && Count(lines, "all") is > 0 and var all
             && Count(lines, "stopped") <= all
         )
-            return new((int)Math.Round(100 * Count(lines, "stopped") / all), wording, "按停产的条数占总条数折算；各条产能不同的请改写比例。");
+            return new((int)Math.Round(100 * Count(lines, "stopped") / all), wording, "按停产的条数占总条数折算；如各条产能不同，请修改比例。");
         return new(productionClauses.Select(ParsePercent).Distinct().ToList() is [var only] ? only : null, wording, vehicleNote);
 
         static decimal Count(Match match, string group) =>

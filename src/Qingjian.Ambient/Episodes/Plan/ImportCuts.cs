@@ -13,7 +13,7 @@ internal sealed class ImportCuts(AmbientDb db, ISources sources, LiveSignals liv
         Nitrogen = "氮氧化物排放量（千克/天）",
         Organics = "VOCs排放量（千克/天）";
 
-    private const string MeasureHint = "停产、不限产，或者限产30%（压减30%）、限产至70%";
+    private const string MeasureHint = "停产、不限产，或限产30%（压减30%）、限产至70%";
 
     private static readonly int[] OfferedPercents = [EmissionCut.Stop, 75, 67, 50, 40, 33, 30, 25, 20, 10, 0];
 
@@ -36,7 +36,7 @@ internal sealed class ImportCuts(AmbientDb db, ISources sources, LiveSignals liv
 
     public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
-            new(Owners.EnterpriseTitle, "统一社会信用代码或者全称。", Required: true, Width: 36) { Also = Owners.EnterpriseHeadings },
+            new(Owners.EnterpriseTitle, "统一社会信用代码或全称。", Required: true, Width: 36) { Also = Owners.EnterpriseHeadings },
             MeasureColumn(Yellow, "黄色", "不限产"),
             MeasureColumn(Orange, "橙色", "限产50%"),
             MeasureColumn(Red, "红色", "停产"),
@@ -56,12 +56,12 @@ internal sealed class ImportCuts(AmbientDb db, ISources sources, LiveSignals liv
             var cells = new Cells(columns, row);
             var enterprise = owners.FindEnterprise(cells);
             if (enterprise is not null && !placeByEnterprise.TryAdd(enterprise.Id, row.DescribePlace()))
-                cells.AddFault(Owners.EnterpriseTitle, $"{placeByEnterprise[enterprise.Id]}已经有这家企业；有几条生产线的，请合为一行，按全厂填写。");
+                cells.AddFault(Owners.EnterpriseTitle, $"{placeByEnterprise[enterprise.Id]}已经有该企业；如有多条生产线，请合为一行，按全厂填写。");
             var existing = plan.GetValueOrDefault(enterprise?.Id ?? "");
             var cut = ReadCut(cells, enterprise, existing);
             // If the measure columns were not recognised, the imported plan would require no cuts at all.
             if (existing is null && cells.Text(Yellow).Length + cells.Text(Orange).Length + cells.Text(Red).Length == 0)
-                cells.AddFault(Red, "三个级别的措施都没有读到，请核对列对应；确实不限产的，请写“不限产”。");
+                cells.AddFault(Red, "三个级别的措施均未读取到，请核对列对应；如确实不限产，请填写“不限产”。");
             if (cells.IsGood && cut.Validate() is { } fault)
                 cells.AddFault(fault);
             var differences = existing is null
@@ -72,7 +72,7 @@ internal sealed class ImportCuts(AmbientDb db, ISources sources, LiveSignals liv
                     .Where(each => each.From != each.To)
                     .ToList();
             if (differences is { Count: > 0 } && !changes && cells.IsGood)
-                cells.AddFault(Owners.EnterpriseTitle, "已在清单中，内容不同；要按文件更改，请勾选“更改已登记的内容”。");
+                cells.AddFault(Owners.EnterpriseTitle, "已在清单中，内容不同；如需按文件更改，请勾选“更改已登记的内容”。");
             return ValueTask.FromResult(cells.ToCheckedRow(Titles, StoreRow) with { Changes = differences });
 
             Task<AuditRecord?> StoreRow()
@@ -92,14 +92,14 @@ internal sealed class ImportCuts(AmbientDb db, ISources sources, LiveSignals liv
     }
 
     private static TemplateColumn MeasureColumn(string title, string colour, string example) =>
-        new(title, $"{MeasureHint}，也可以照抄清单上的措施；不填的不限产。", Example: example)
+        new(title, $"{MeasureHint}，也可以照录清单上的措施；不填的不限产。", Example: example)
         {
             Also = [colour, $"{colour}预警", $"{colour}预警减排措施", $"{colour}预警_减排措施"],
             Offers = ["停产", "不限产"],
         };
 
     private static TemplateColumn MassColumn(string title, params string[] names) =>
-        new(title, "正常生产时一天的排放量，不知道的不填。", Width: 26)
+        new(title, "正常生产时一天的排放量，不详可留空。", Width: 26)
         {
             Also = [.. names.SelectMany(name => new[] { name, $"{name}排放量", $"{name}日排放量" })],
         };
@@ -144,10 +144,10 @@ internal sealed class ImportCuts(AmbientDb db, ISources sources, LiveSignals liv
         // If an earlier import settled the percentage for this wording, the user is not asked again.
         var cut = read.Percent ?? (read.Wording.Length > 0 && read.Wording == wording ? percent : null);
         if (cut is null && read.Wording.Length == 0)
-            cells.AddFault(title, $"读不懂“{text}”，请写{MeasureHint}。");
+            cells.AddFault(title, $"无法识别“{text}”，请填写{MeasureHint}。");
         else if (
             cut is null
-            && cells.AskMeaning(title, text, [.. OfferedPercents.Select(each => EmissionCut.InWords(each))], "看不出全厂压减多少。") is { } chosen
+            && cells.AskMeaning(title, text, [.. OfferedPercents.Select(each => EmissionCut.InWords(each))], "无法确定全厂压减比例。") is { } chosen
         )
             cut = OfferedPercents.First(each => EmissionCut.InWords(each) == chosen);
         if (cut is not { } settled)

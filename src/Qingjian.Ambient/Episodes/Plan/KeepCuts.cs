@@ -9,12 +9,12 @@ internal static class KeepCuts
         [FormField("黄色预警压减（%）", Hint = "0为不限产，100为停产")] int Yellow,
         [FormField("橙色预警压减（%）")] int Orange,
         [FormField("红色预警压减（%）")] int Red,
-        [FormField("颗粒物（千克/天）", Optional = true, Hint = "正常生产时的排放量，不知道的不填")] decimal? Dust = null,
+        [FormField("颗粒物（千克/天）", Optional = true, Hint = "正常生产时的排放量，不详可留空")] decimal? Dust = null,
         [FormField("二氧化硫（千克/天）", Optional = true)] decimal? Sulphur = null,
         [FormField("氮氧化物（千克/天）", Optional = true)] decimal? Nitrogen = null,
         [FormField("VOCs（千克/天）", Optional = true)] decimal? Organics = null,
         long? Version = null,
-        [FormField("黄色预警措施原文", Optional = true, MaxLength = EmissionCut.LongestWording, Hint = "停哪些工序、限哪些车辆")] string? YellowWording = null,
+        [FormField("黄色预警措施原文", Optional = true, MaxLength = EmissionCut.LongestWording, Hint = "停产工序和限行车辆")] string? YellowWording = null,
         [FormField("橙色预警措施原文", Optional = true, MaxLength = EmissionCut.LongestWording)] string? OrangeWording = null,
         [FormField("红色预警措施原文", Optional = true, MaxLength = EmissionCut.LongestWording)] string? RedWording = null
     );
@@ -29,7 +29,7 @@ internal static class KeepCuts
     private static async Task<Refusal?> SaveCut([Validated] Request request, AmbientDb db, ISources sources, CancellationToken ct)
     {
         if (await sources.FindEnterprise(request.EnterpriseId, ct) is not { } enterprise)
-            return Refusal.OfField("enterprise-unknown", "enterpriseId", "企业不存在或者不在您的辖区，请从列表中选择。");
+            return Refusal.OfField("enterprise-unknown", "enterpriseId", "企业不存在或不在您的辖区，请从列表中选择。");
         var cut = new EmissionCut
         {
             Id = enterprise.Id,
@@ -47,7 +47,7 @@ internal static class KeepCuts
         if (cut.Validate() is { } fault)
             return fault;
         if (request.Version is null && await db.EmissionCuts.IgnoreQueryFilters().AnyAsync(each => each.Id == cut.Id, ct))
-            return Refusal.OfField("cut-known", "enterpriseId", "这家企业已在清单中，请在它的那一行修改。");
+            return Refusal.OfField("cut-known", "enterpriseId", "该企业已在清单中，请在对应的行中修改。");
         db.Entry(cut).State = request.Version is null ? EntityState.Added : EntityState.Modified;
         await db.Commit(new AuditRecord("emission-cut.keep", EmissionCut.Type, cut.Id, $"应急减排清单：{cut.EnterpriseName}，{cut.InWords()}"), ct);
         return null;

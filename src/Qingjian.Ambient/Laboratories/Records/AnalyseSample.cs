@@ -17,12 +17,12 @@ internal sealed class AnalyseSample(AmbientDb db, LaboratoryLaw law, IInstrument
         [FormField("分析时间")] DateTimeOffset At,
         [FormField("测定值", Hint = "按资质认定项目的单位填写；低于检出限的照填读数。")] decimal Value,
         [FormField("原始记录")] IReadOnlyList<string> FileIds,
-        [FormField("方法", Optional = true, MaxLength = 120, Hint = "这个项目只认定了一种方法的，可以不选。")] string? Method = null,
+        [FormField("方法", Optional = true, MaxLength = 120, Hint = "该项目只认定了一种方法的，可以不选。")] string? Method = null,
         [FormField("空白值", Optional = true)] decimal? Blank = null,
         [FormField("平行样测定值", Optional = true, Hint = "做了平行样的，以两次的均值报出。")] decimal? Duplicate = null,
         [FormField("加标量", Optional = true, Hint = "折算为样品中增加的浓度。")] decimal? SpikeAdded = null,
         [FormField("加标后测定值", Optional = true)] decimal? SpikeFound = null,
-        [FormField("重新录入的原因", Optional = true, Hint = "这个项目已有结果时必须写明，原来的记录仍然保留。")] string? Why = null
+        [FormField("重新录入的原因", Optional = true, Hint = "该项目已有结果时必须填写，原来的记录仍然保留。")] string? Why = null
     ) : IRequest;
 
     public override async Task<Refusal?> Execute(LabSample entity, Request request, UnitOfWork work)
@@ -41,7 +41,7 @@ internal sealed class AnalyseSample(AmbientDb db, LaboratoryLaw law, IInstrument
             (await register.ListInstruments(entity.LaboratoryId, day, work.Cancellation)).FirstOrDefault(each => each.Id == request.InstrumentId)
             is not { } used
         )
-            return Refusal.OfField("lab-instrument", "instrumentId", $"请选择{entity.LaboratoryName}装备台账里的仪器。");
+            return Refusal.OfField("lab-instrument", "instrumentId", $"请选择{entity.LaboratoryName}装备台账中的仪器。");
         if (used.Unfit is { } unfit)
             return Refusal.OfField("lab-calibration", "instrumentId", $"仪器{used.Number}在分析当天不能使用：{unfit}。请换用合格的仪器重新分析。");
         var controls = new LabControls(law.Controls(day).Body, item);
@@ -76,11 +76,11 @@ internal sealed class AnalyseSample(AmbientDb db, LaboratoryLaw law, IInstrument
     private static Refusal? ValidateRequest(LabSample sample, Request request, DateTimeOffset now)
     {
         if (request.At > now + ReceiveLabSample.TimeTolerance || request.At < sample.ReceivedAt - ReceiveLabSample.TimeTolerance)
-            return Refusal.OfField("lab-time", "at", "分析时间应在接收样品之后、现在之前，请核对。");
+            return Refusal.OfField("lab-time", "at", "分析时间不得早于接收样品的时间，不得晚于当前时间，请核对。");
         if (request.SpikeAdded is null != request.SpikeFound is null || request.SpikeAdded < MinSpike)
             return Refusal.OfField("lab-spike", "spikeAdded", "加标量应大于0，并且和加标后测定值一起填写。");
         if (UserInput.Text(request.Why).Length == 0 && sample.ListValidAnalyses().Exists(each => ItemName.IsSame(each.Item, request.Item)))
-            return Refusal.OfField("lab-again", "why", "这个项目已有结果，请写明重新录入的原因。");
+            return Refusal.OfField("lab-again", "why", "该项目已有结果，请填写重新录入的原因。");
         return Concentration.Validate("value", request.Value)
             ?? Concentration.Validate("blank", request.Blank)
             ?? Concentration.Validate("duplicate", request.Duplicate)
@@ -101,12 +101,12 @@ internal sealed class AnalyseSample(AmbientDb db, LaboratoryLaw law, IInstrument
         var (method, methods) = (UserInput.NameKey(request.Method ?? ""), string.Join("；", itemsOfName.Select(each => each.Method)));
         var itemsOfMethod = itemsOfName.FindAll(each => method.Length == 0 || UserInput.NameKey(each.Method) == method);
         if (itemsOfMethod.Count == 0)
-            return Refusal.OfField("lab-method", "method", $"这个方法不在{name}的资质认定范围内。认定的方法是：{methods}。");
+            return Refusal.OfField("lab-method", "method", $"该方法不在{name}的资质认定范围内。认定的方法是：{methods}。");
         return itemsOfMethod.FindAll(each => each.IsValidOn(day)) switch
         {
             [var item] => item,
-            [] => Refusal.OfField("lab-accreditation", "item", $"{name}的资质认定在{BeijingTime.InChinese(day)}不在有效期内；已经换证的，请先登记新的有效期。"),
-            _ => Refusal.OfField("lab-method", "method", $"{name}认定了几种方法，请选择所用的一种：{methods}。"),
+            [] => Refusal.OfField("lab-accreditation", "item", $"{name}的资质认定在{BeijingTime.InChinese(day)}不在有效期内；如已经换证，请先登记新的有效期。"),
+            _ => Refusal.OfField("lab-method", "method", $"{name}认定了多种方法，请选择所用的一种：{methods}。"),
         };
     }
 }

@@ -17,7 +17,7 @@ internal sealed class LabAnalysisSet(AmbientDb db) : IDataset
         ],
         Measures =
         [
-            Measure.Count<Row>("count", "分析项次", "项次", "录入的分析，含后来撤销或者重做的；不含作废的样品", _ => true),
+            Measure.Count<Row>("count", "分析项次", "项次", "录入的分析，含后来撤销或重做的；不含作废的样品", _ => true),
             Measure.Rate<Row>("controlled-rate", "质控覆盖率", "做了空白、平行样或加标回收的项次 ÷ 分析项次", row => row.Made.Controls.Count > 0),
             Measure.Rate<Row>("passed-rate", "质控合格率", "质控全部合格的项次 ÷ 有质控结论的项次", row => row.Made.Controls.Min(control => control.Passed)),
             Measure.Count<Row>("overheld", "超过保存期", "项次", "分析时间晚于保存期的项次", row => row.Made.Overheld),

@@ -36,7 +36,7 @@ internal sealed class LabControls(ControlLimits limits, AccreditedItem item)
     public LabControl JudgeBlank(decimal blank) =>
         item.DetectionLimit * limits.BlankTimes is { } max
             ? new("空白", $"{blank}，应低于{max}", blank < max)
-            : new("空白", $"{blank}，没有检出限", Passed: null);
+            : new("空白", $"{blank}，未检出限", Passed: null);
 
     public LabControl JudgeDuplicate(decimal value, decimal other)
     {

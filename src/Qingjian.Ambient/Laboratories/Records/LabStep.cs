@@ -8,7 +8,7 @@ internal abstract class LabStep(IInstrumentRegister register) : EntityAction<Lab
     public override async Task<Refusal?> Guard(LabSample entity, UnitOfWork work)
     {
         if (work.Caller.IsAmong(entity.ListParticipantIds()))
-            return Refusal.Of("lab-same-person", "分析、审核和签发应由不同的人担任。您已经承担了这个样品的前一步，请交给其他人。");
+            return Refusal.Of("lab-same-person", "分析、审核和签发应由不同的人担任。您已经承担了该样品的前一步，请交给其他人。");
         foreach (var day in entity.ListValidAnalyses().GroupBy(each => BeijingTime.DayOf(each.Analyst.At), each => each.Instrument.Id))
             if (
                 (await register.ListInstruments(entity.LaboratoryId, day.Key, work.Cancellation)).FirstOrDefault(each =>

@@ -22,7 +22,7 @@ internal static class ReceiveLabSample
 
     internal sealed record FromBottle(
         [FormField("监测站")] string LaboratoryId,
-        [FormField("样品瓶", Hint = "执法人员在检查笔录里登记的样品。")] string BottleId,
+        [FormField("样品瓶", Hint = "执法人员在检查笔录中登记的样品。")] string BottleId,
         [FormField("类别")] SampleMatrix Matrix,
         [FormField("接收时间")] DateTimeOffset ReceivedAt,
         [FormField("样品状态", Example = "例如：封条完好，微黄，冷藏")] string Condition
@@ -71,7 +71,7 @@ internal static class ReceiveLabSample
     )
     {
         if ((await ListUnreceived(db, bottles, ct)).Find(each => each.Id == request.BottleId) is not { } bottle)
-            return Refusal.OfField("lab-bottle", "bottleId", "这个样品瓶已经接收、已有结果或者已经作废，请重新选择。");
+            return Refusal.OfField("lab-bottle", "bottleId", "该样品瓶已经接收、已有结果或已经作废，请重新选择。");
         var origin = $"执法样品{bottle.Code}（封条{bottle.Seal}）";
         var source = new Source(origin, request.Matrix, bottle.TakenAt, bottle.TakenBy, bottle.Factors, UserInput.Line(request.Condition)) { Bottle = bottle };
         return await CreateSample(request.LaboratoryId, request.ReceivedAt, source, db, workflow, ct);
@@ -89,7 +89,7 @@ internal static class ReceiveLabSample
         if (await db.Set<Laboratory>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == laboratoryId, ct) is not { } station)
             return Refusal.OfField("lab-station", "laboratoryId", "请选择管辖范围内的监测站。");
         if (at > db.Now + TimeTolerance || at < source.TakenAt - TimeTolerance)
-            return Refusal.OfField("lab-time", "receivedAt", "接收时间应在采样之后、现在之前，请核对。");
+            return Refusal.OfField("lab-time", "receivedAt", "接收时间不得早于采样时间，不得晚于当前时间，请核对。");
         var year = db.Today.Year;
         var sample = new LabSample
         {

@@ -42,7 +42,7 @@ internal sealed class SiteResults(AmbientDb db, SiteLaw law, ValueGate gate)
             BuildEntry(sample, ListSiteResults(sample, site).Where(each => !enteredCodes.Contains(each.Code))),
             ct
         )
-            ? Refusal.Of("site-level", $"{site.Name}是{site.Level.InChinese()}点位，这个采样时间已有别的数值；请由上级负责人签发。")
+            ? Refusal.Of("site-level", $"{site.Name}是{site.Level.InChinese()}点位，该采样时间已有其他数值；请由上级负责人签发。")
             : null;
     }
 
@@ -58,8 +58,8 @@ internal sealed class SiteResults(AmbientDb db, SiteLaw law, ValueGate gate)
         await gate.Admit(site, SitePeriod.Sample, BuildEntry(sample, siteResults.Concat(withdrawn)), ct);
         var excludedNotes =
             from each in sample.ListValidAnalyses().ExceptBy(siteResults.Select(result => result.Item), analysis => analysis.Item)
-            group each.Item by each.Overheld ? "超过了保存期，仅供参考" : "点位没有这个项目、单位不能换算，或者数值不合理" into same
-            select $"{string.Join("、", same)}只列入报告，没有计入点位：{same.Key}。";
+            group each.Item by each.Overheld ? "超过了保存期，仅供参考" : "点位没有该项目、单位不能换算，或数值不合理" into same
+            select $"{string.Join("、", same)}只列入报告，未计入点位：{same.Key}。";
         return string.Concat(excludedNotes) is { Length: > 0 } words ? words : null;
     }
 

@@ -14,7 +14,7 @@ internal sealed class StrikeAnalysis : EntityAction<LabSample, StrikeAnalysis.Re
     public override Task<Refusal?> Execute(LabSample entity, Request request, UnitOfWork work)
     {
         if (entity.ListValidAnalyses().Find(each => ItemName.IsSame(each.Item, request.Item)) is not { } analysis)
-            return Task.FromResult<Refusal?>(Refusal.OfField("lab-no-analysis", "item", "这个项目没有结果，请从已录入的项目中选择。"));
+            return Task.FromResult<Refusal?>(Refusal.OfField("lab-no-analysis", "item", "该项目没有结果，请从已录入的项目中选择。"));
         var missing = entity.DescribeMissingItems();
         entity.Strike(analysis.Item, request.Reason, work);
         // The existing explanation of the missing items does not cover this item.

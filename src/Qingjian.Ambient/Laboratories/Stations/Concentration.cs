@@ -17,7 +17,7 @@ internal static class Concentration
 
     /// <summary>Refuses a value that nobody can have measured.</summary>
     public static Refusal? Validate(string field, decimal? value) =>
-        value is < 0 or > Max ? Refusal.OfField("laboratory-value", field, "数值不能是负数，也不应这样大，请对照原始记录填写；没有读数的填0。") : null;
+        value is < 0 or > Max ? Refusal.OfField("laboratory-value", field, "数值不能为负数或过大，请对照原始记录填写；没有读数的填0。") : null;
 
     private static (decimal Times, string Per) SplitUnit(string unit)
     {

@@ -45,7 +45,10 @@ internal sealed class ImportAccreditation(AmbientDb db, LiveSignals live) : IImp
 
     public async Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         [
-            new(Station, "已登记的监测站；不填为本单位。", Choices: [.. (await LoadStations(ct)).Select(each => each.Name)], Width: 30) { Also = ["机构名称"] },
+            new(Station, "已登记的监测站；不填默认为本单位。", Choices: [.. (await LoadStations(ct)).Select(each => each.Name)], Width: 30)
+            {
+                Also = ["机构名称"],
+            },
             new(Matrix, "样品的类别。", Required: true, Choices: Cells.Words(Matrices))
             {
                 Also = ["检测类别", "检测对象", "样品类别", "类别（产品/项目/参数）"],
@@ -58,10 +61,10 @@ internal sealed class ImportAccreditation(AmbientDb db, LiveSignals live) : IImp
             {
                 Also = ["检测方法", "分析方法", "检测标准", "依据的标准（方法）名称及编号", "依据的标准（方法）名称及编号（含年号）"],
             },
-            new(Limit, "可以连单位一起写；没有的不填。", Example: "0.025", Width: 12) { Also = ["方法检出限", "最低检出限"] },
+            new(Limit, "可以连同单位填写；没有的无需填写。", Example: "0.025", Width: 12) { Also = ["方法检出限", "最低检出限"] },
             new(Unit, "结果和检出限的单位。", Example: "mg/L", Width: 10) { Also = ["计量单位"] },
-            new(Holding, "按方法标准；不填的按通用的保存期判定。", Example: "24", Width: 16),
-            new(From, "不知道的不填。", Example: "2024-06-18", Width: 14) { Also = ["发证日期"] },
+            new(Holding, "按方法标准；不填时按通用的保存期判定。", Example: "24", Width: 16),
+            new(From, "不详可留空。", Example: "2024-06-18", Width: 14) { Also = ["发证日期"] },
             new(Until, "证书上的最后一天。", Required: true, Example: "2030-06-17", Width: 14) { Also = ["有效期", "证书有效期"] },
         ];
 
@@ -81,9 +84,9 @@ internal sealed class ImportAccreditation(AmbientDb db, LiveSignals live) : IImp
             if (item is not null && existing is not null)
                 KeepExistingValues(item, existing);
             if (item is not null && !placeByKey.TryAdd(item.Key(), row.DescribePlace()))
-                cells.AddFault(Method, $"{placeByKey[item.Key()]}已经有这个项目和方法。");
+                cells.AddFault(Method, $"{placeByKey[item.Key()]}已经有该项目和方法。");
             else if (existing is not null && !changes)
-                cells.AddFault(Method, "这个项目和方法已经登记；换证续期的，请选择同时修改已有的数据。");
+                cells.AddFault(Method, "该项目和方法已经登记；如换证续期，请选择同时修改已有的数据。");
             return ValueTask.FromResult(
                 cells.ToCheckedRow(Titles, StoreRow) with
                 {
@@ -133,7 +136,7 @@ internal sealed class ImportAccreditation(AmbientDb db, LiveSignals live) : IImp
         cells.ReportStored(Matrix, matrix.InChinese());
         if (limit is { } min)
             cells.ReportStored(Limit, $"{min}");
-        cells.ReportFilled(Unit, unit, "取自检出限一格。");
+        cells.ReportFilled(Unit, unit, "取自检出限单元格。");
         var from = cells.Day(From);
         return new(matrix, cells.Text(Item), cells.Text(Method), cells.EndOfTerm(Until, from) ?? default, from, unit, limit, cells.ReadInteger(Holding));
     }
@@ -162,7 +165,7 @@ internal sealed class ImportAccreditation(AmbientDb db, LiveSignals live) : IImp
         var key = UserInput.NameKey(cells.Text(Station));
         if (stations.FindAll(each => key.Length == 0 ? each.Id == db.Caller.OrganisationId : UserInput.NameKey(each.Name) == key) is [var station])
         {
-            cells.ReportFilled(Station, station.Name, "没有填写，按本单位。");
+            cells.ReportFilled(Station, station.Name, "未填写，按本单位。");
             return station;
         }
         cells.AddFault(Station, "请填写管辖范围内一个已登记的监测站的名称。");

@@ -15,10 +15,10 @@ internal static class KeepAccreditation
         [FormField("项目", MaxLength = 40, Example = "例如：氨氮")] string Name,
         [FormField("方法", MaxLength = 120, Example = "例如：纳氏试剂分光光度法 HJ 535-2009")] string Method,
         [FormField("有效期至")] DateOnly ValidUntil,
-        [FormField("批准日期", Optional = true, Hint = "此前的分析不算在资质之内。")] DateOnly? ValidFrom = null,
+        [FormField("批准日期", Optional = true, Hint = "此前的分析不在资质范围内。")] DateOnly? ValidFrom = null,
         [FormField("单位", Optional = true, MaxLength = 20, Example = "例如：mg/L")] string? Unit = null,
         [FormField("检出限", Optional = true, Hint = "没有检出限的项目不填。")] decimal? DetectionLimit = null,
-        [FormField("保存期（小时）", Optional = true, Hint = "按方法标准和本站的保存方式填写；不填的按通用的保存期判定。")] int? HoldingHours = null
+        [FormField("保存期（小时）", Optional = true, Hint = "按方法标准和本站的保存方式填写；不填时按通用的保存期判定。")] int? HoldingHours = null
     );
 
     public static async Task<Refusal?> Enter(string id, Request request, AmbientDb db, LiveSignals live, CancellationToken ct)
@@ -47,15 +47,15 @@ internal static class KeepAccreditation
     public static Refusal? Validate(Request request, DateOnly today) =>
         FormFields.Validate(request)
         ?? (
-            !request.Name.Any(char.IsLetter) ? Refusal.OfField("accredited-name", "name", "请填写项目的名称，而不是它的序号。")
+            !request.Name.Any(char.IsLetter) ? Refusal.OfField("accredited-name", "name", "请填写项目的名称，不能填写序号。")
             : request.ValidUntil < request.ValidFrom || Math.Abs(request.ValidUntil.Year - today.Year) > LongestYears
-                ? Refusal.OfField("accredited-until", "validUntil", "有效期早于批准日期，或者年份不对，请按证书填写。")
+                ? Refusal.OfField("accredited-until", "validUntil", "有效期早于批准日期，或年份不正确，请按证书填写。")
             : request.DetectionLimit is <= 0 or > Concentration.Max
-                ? Refusal.OfField("accredited-limit", "detectionLimit", "检出限应为方法给出的正数；没有检出限的请留空。")
+                ? Refusal.OfField("accredited-limit", "detectionLimit", "检出限应为方法给出的正数；如无检出限，请留空。")
             : request.DetectionLimit is not null && UserInput.TextOrEmpty(request.Unit).Length == 0
                 ? Refusal.OfField("accredited-unit", "unit", "请填写检出限的单位。")
             : request.HoldingHours is < 1 or > MaxHoldingHours
-                ? Refusal.OfField("accredited-holding", "holdingHours", $"保存期应在1到{MaxHoldingHours}小时之间；方法没有规定的请留空。")
+                ? Refusal.OfField("accredited-holding", "holdingHours", $"保存期应在1到{MaxHoldingHours}小时之间；如方法未规定，请留空。")
             : null
         );
 

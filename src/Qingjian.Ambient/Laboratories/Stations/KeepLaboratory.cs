@@ -6,8 +6,8 @@ internal static class KeepLaboratory
     private const int MaxArea = 100_000;
 
     internal sealed record Request(
-        [FormField("所属机构", Hint = "人员和仪器取自这个机构的人员名单和装备台账。")] string OrganisationId,
-        [FormField("名称", Optional = true, MaxLength = 60, Hint = "不填为机构的全称。")] string? Name = null,
+        [FormField("所属机构", Hint = "人员和仪器取自该机构的人员名单和装备台账。")] string OrganisationId,
+        [FormField("名称", Optional = true, MaxLength = 60, Hint = "不填默认为机构的全称。")] string? Name = null,
         [FormField("实验室面积（平方米）", Optional = true)] decimal? Area = null,
         [FormField("资质认定证书编号", Optional = true, MaxLength = 40)] string? Certificate = null
     );
@@ -28,7 +28,7 @@ internal static class KeepLaboratory
         if ((await personnel.ListEmployers(ct)).FirstOrDefault(each => each.Card.Id == request.OrganisationId) is not { Card: var card })
             return Refusal.OfField("laboratory-organisation", "organisationId", "请选择管辖范围内的机构。");
         if (await db.Set<Laboratory>().IgnoreQueryFilters().AnyAsync(each => each.Id == card.Id, ct))
-            return Refusal.OfField("laboratory-known", "organisationId", $"{card.Name}已经登记为监测站，请在它的页面上修改。");
+            return Refusal.OfField("laboratory-known", "organisationId", $"{card.Name}已经登记为监测站，请在其页面上修改。");
         var station = new Laboratory
         {
             Id = card.Id,
@@ -60,5 +60,5 @@ internal static class KeepLaboratory
     }
 
     private static Refusal? ValidateArea(decimal? area) =>
-        area is < 0 or > MaxArea ? Refusal.OfField("laboratory-area", "area", $"实验室面积应在0到{MaxArea}平方米之间；不知道的请留空。") : null;
+        area is < 0 or > MaxArea ? Refusal.OfField("laboratory-area", "area", $"实验室面积应在0到{MaxArea}平方米之间；不详可留空。") : null;
 }

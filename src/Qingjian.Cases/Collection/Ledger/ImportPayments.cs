@@ -39,26 +39,29 @@ internal sealed partial class ImportPayments(MattersDb db, IEnumerable<IPayable>
             {
                 Also = ["缴费日期", "缴款时间", "缴费时间", "交易日期", "交易时间", "入账日期", "收款日期", "记账日期", "开票日期", "日期"],
             },
-            new(Amount, "这一笔的总额。", Required: true, Example: "130000", Width: 14)
+            new(Amount, "该笔的总额。", Required: true, Example: "130000", Width: 14)
             {
                 Also = ["缴款金额", "缴费金额", "交易金额", "实缴金额", "收款金额", "贷方发生额", "贷方金额", "收入金额", "金额"],
             },
-            new(Receipt, "票据或者银行流水的号码；登记过的不再登记。", Required: true, Example: "0012345678", Width: 22)
+            new(Receipt, "票据或银行流水的号码；登记过的不再登记。", Required: true, Example: "0012345678", Width: 22)
             {
                 Also = ["票据号码", "电子票据号码", "缴款书号", "缴款识别码", "缴款码", "交易流水号", "流水号", "凭证号"],
             },
-            new(Number, "括号写法不限；不填的从摘要中找，再按缴款人和金额找。", Example: "演环罚〔2026〕1号", Width: 24)
+            new(Number, "括号写法不限；不填时先从摘要中查找，再按缴款人和金额匹配。", Example: "演环罚〔2026〕1号", Width: 24)
             {
                 Also = ["处罚决定书文号", "决定书编号", "处罚决定书号", "文号"],
             },
-            new(Payer, "当事人的全称；别人代缴的请留空。", Width: 32) { Also = ["缴款单位", "缴费人", "付款人", "付款方", "对方户名", "当事人", "单位名称"] },
+            new(Payer, "当事人的全称；如由他人代缴，请留空。", Width: 32)
+            {
+                Also = ["缴款单位", "缴费人", "付款人", "付款方", "对方户名", "当事人", "单位名称"],
+            },
             new(Remark, "银行的附言。", Width: 30) { Also = ["附言", "用途", "备注"] },
-            new(Fee, "不填的依次抵罚款、没收款和加处罚款；金额正好是分期款连同其加处罚款的，分别记入。", Width: 16)
+            new(Fee, "不填时依次抵罚款、没收款和加处罚款；金额正好是分期款连同其加处罚款的，分别记入。", Width: 16)
             {
                 Also = ["其中加处罚款", "加处罚款", "滞纳金"],
             },
-            new(Channel, "不填为银行。", Width: 12) { Also = ["缴费方式", "支付方式", "缴款渠道"] },
-            new(Side, "银行明细有这一列的请保留：支出不登记。", Width: 10) { Also = ["借贷方向", "借贷", "借/贷", "收支方向", "收支", "收/支", "收付标志"] },
+            new(Channel, "不填默认为银行。", Width: 12) { Also = ["缴费方式", "支付方式", "缴款渠道"] },
+            new(Side, "如银行明细中有该列，请保留：支出不登记。", Width: 10) { Also = ["借贷方向", "借贷", "借/贷", "收支方向", "收支", "收/支", "收付标志"] },
         ]);
 
     public Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
@@ -72,11 +75,11 @@ internal sealed partial class ImportPayments(MattersDb db, IEnumerable<IPayable>
             if (on is null || on > today)
                 cells.AddFault(Day, on is null ? "请填写缴款日期。" : "缴款日期不能晚于今天。");
             if (amount is not { Yuan: > 0, IsWholeFen: true })
-                cells.AddFault(Amount, amount is null ? "请填写缴款金额。" : "金额须大于零，最多两位小数；退款和冲正不在这里登记。");
+                cells.AddFault(Amount, amount is null ? "请填写缴款金额。" : "金额须大于零，最多两位小数；退款和冲正不在此处登记。");
             if (DebitPattern.IsMatch(cells.Text(Side)) || ReversalPattern.IsMatch(cells.Text(Remark)))
-                cells.AddFault("", "这一笔是支出、退款或者冲正，不在这里登记。退还罚款的，请在案件中登记退款。");
+                cells.AddFault("", "该笔是支出、退款或冲正，不在此处登记。如退还罚款，请在案件中登记退款。");
             else if (!CreditPattern.IsMatch(UserInput.NameKey(cells.Text(Side))))
-                cells.AddFault(Side, $"看不出“{cells.Text(Side)}”是收入还是支出。确是收到的款项，请改填“贷”或者“收入”。");
+                cells.AddFault(Side, $"无法判断“{cells.Text(Side)}”是收入还是支出。确是收到的款项，请改填“贷”或“收入”。");
             if (fee < Money.Zero || fee > amount)
                 cells.AddFault(Fee, "加处罚款应在零和缴款金额之间。");
             if (await CheckReceipt(receipt, placeByReceipt, ct) is { } receiptError)
@@ -105,7 +108,7 @@ internal sealed partial class ImportPayments(MattersDb db, IEnumerable<IPayable>
             if (on >= found.Account.From && amount > unpaid.Total)
                 cells.AddFault(
                     Amount,
-                    $"{found.Account.Number}当日尚欠 {unpaid.Total} 元，这一笔多出 {amount.Value - unpaid.Total} 元。请核对；确系多缴的按尚欠数登记，多缴部分另行退还。"
+                    $"{found.Account.Number}当日尚欠 {unpaid.Total} 元，该笔多出 {amount.Value - unpaid.Total} 元。请核对；确系多缴的按尚欠数登记，多缴部分另行退还。"
                 );
             else if (PaymentGuard.Validate(found.Account, payment, today) is { } refusal)
                 cells.AddFault(refusal.Code == "payment-day" ? Day : Amount, $"{found.Account.Number}：{refusal.Message}");
@@ -116,13 +119,13 @@ internal sealed partial class ImportPayments(MattersDb db, IEnumerable<IPayable>
             cells.ReportStored(
                 Number,
                 found.Account.Number,
-                !found.ByNumber ? "按缴款人和金额找到，请核对。"
+                !found.ByNumber ? "按缴款人和金额匹配，请核对。"
                     : number.Length == 0 ? "取自摘要。"
                     : null
             );
             cells.ReportFilled(Channel, "银行");
             if (fee > Money.Zero)
-                cells.ReportFilled(Fee, $"{fee}", "没有填写，按尚欠的数额算出。");
+                cells.ReportFilled(Fee, $"{fee}", "未填写，按尚欠的数额计算。");
             cells.Note("", $"{(found.ByNumber ? "" : "按缴款人和金额")}记入{found.Account.Number}（{found.Party}）：{PaymentGuard.DescribePayment(payment)}。");
             return cells.ToCheckedRow(new Dictionary<string, string>(), () => BookPayment(found, payment, ct));
         });

@@ -25,12 +25,12 @@ internal sealed class PaymentMatch(MattersDb db, IEnumerable<IPayable> kinds, Ca
         // 南环罚 is part of 洛南环罚.
         named.RemoveAll(each => named.Exists(other => other.Number != each.Number && other.Number.EndsWith(each.Number, StringComparison.Ordinal)));
         if (named.DistinctBy(each => each.Id).Count() > 1)
-            return Refusal.Of("number", $"写有{string.Join('、', named.Select(each => each.Number))}几份决定，请一份决定一行。");
+            return Refusal.Of("number", $"包含{string.Join('、', named.Select(each => each.Number))}等多份决定，请每份决定单独填写一行。");
         if (named is [var one, ..])
             return await MatchByNumber(one, payer);
         if (number.Length > 0 || DecisionNumbers.MentionsAnyNumber(remark))
             return Refusal.Of("number", $"管辖范围内没有文号为“{text}”、已经送达的罚款决定，请核对文号。");
-        return payer.Length == 0 ? Refusal.Of("number", "请填写决定书文号，或者缴款人。") : await MatchByParty(payer, on, amount);
+        return payer.Length == 0 ? Refusal.Of("number", "请填写决定书文号，或缴款人。") : await MatchByParty(payer, on, amount);
     }
 
     /// <summary>Later rows see this payment as made.</summary>
@@ -43,7 +43,7 @@ internal sealed class PaymentMatch(MattersDb db, IEnumerable<IPayable> kinds, Ca
     private async Task<Outcome<MatchedDecision>> MatchByNumber(Candidate named, string payer)
     {
         if (payer.Length > 0 && UserInput.NameKey(payer) != UserInput.NameKey(named.Party))
-            return Refusal.Of("payer", $"{named.Number}的当事人是{named.Party}，不是“{payer}”。请核对文号；确系代缴的，把缴款人留空。");
+            return Refusal.Of("payer", $"{named.Number}的当事人是{named.Party}，不是“{payer}”。请核对文号；确系代缴的，将缴款人留空。");
         var book = await LoadBook(named);
         // The number of a changed decision still matches the decision that replaced it.
         if (book.Accounts.SkipWhile(account => account.Number != named.Number).Any(account => account is { EndedOn: not null, Remains.Yuan: 0 }))
@@ -71,10 +71,10 @@ internal sealed class PaymentMatch(MattersDb db, IEnumerable<IPayable> kinds, Ca
                 matches.Add(new(each.Id, KindOf(each), each.Party, account, ByNumber: false));
         }
         return matches is [var only] ? only
-            : debtTexts.Count == 0 ? Refusal.Of("payer", $"管辖范围内没有“{payer}”未缴清的罚款，请核对名称，或者填写决定书文号。")
+            : debtTexts.Count == 0 ? Refusal.Of("payer", $"管辖范围内没有“{payer}”未缴清的罚款，请核对名称，或填写决定书文号。")
             : Refusal.Of(
                 "number",
-                $"{(matches.Count == 0 ? "金额与应缴的都不相符" : "金额与几份决定都相符")}（{string.Join('；', debtTexts)}），请填写决定书文号。"
+                $"{(matches.Count == 0 ? "金额与各应缴数额均不相符" : "金额与多份决定均相符")}（{string.Join('；', debtTexts)}），请填写决定书文号。"
             );
     }
 

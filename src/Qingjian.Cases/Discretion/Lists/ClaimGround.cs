@@ -31,7 +31,7 @@ internal sealed class ClaimGround(CaseServices services, Rulebook book, IDiscret
     private static readonly Rule<ClaimedCondition>[] ConditionRules =
     [
         new("condition-unmet", "案卷的记载不与清单事项的条件相反", "", it =>
-            it.Condition.Met == false ? $"不符合{it.Article}的条件“{it.Condition.Text}”：{it.Condition.By!.Said}。记载有误的，请先更正。" : null
+            it.Condition.Met == false ? $"不符合{it.Article}的条件“{it.Condition.Text}”：{it.Condition.By!.Said}。如记载有误，请先更正。" : null
         ),
         new("condition-unproven", "清单事项的每个条件都有本案证据证明", "", it =>
             !it.OnFile || (it.Condition.Met is null && it.Pieces == 0)
@@ -55,7 +55,7 @@ internal sealed class ClaimGround(CaseServices services, Rulebook book, IDiscret
             work.Cancellation
         );
         if (items.FirstOrDefault(each => each.Id == request.ItemId && each.Kinds.Contains(request.Kind)) is not { } item)
-            return Refusal.OfField("no-list-item", "itemId", "本案的案由和区域没有这个清单事项，请刷新后再选。");
+            return Refusal.OfField("no-list-item", "itemId", "本案的案由和区域没有该清单事项，请刷新后重新选择。");
         var (evidenceIds, conditionsShown) = ((await work.LoadEvidence()).Select(each => each.Id).ToHashSet(), new List<ConditionShown>());
         foreach (var condition in item.Conditions)
         {

@@ -21,7 +21,7 @@ internal sealed class DropGround(CaseServices services) : CaseAction<DropGround.
         if (!work.Case.FindViolation(request.Violation).Try(out var violation, out var why))
             return why;
         if ((await CaseGround.ListGrounds(work, violation)).Find(each => each.ItemId == request.ItemId) is not { } ground)
-            return Refusal.OfField("no-list-item", "itemId", "本案没有适用这个清单事项，请刷新后再选。");
+            return Refusal.OfField("no-list-item", "itemId", "本案没有适用该清单事项，请刷新后重新选择。");
         work.Db.Remove(ground);
         if (ground.IsReduction())
             work.Case.SetViolation(violation with { Assessment = null });

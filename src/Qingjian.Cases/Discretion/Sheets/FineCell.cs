@@ -37,7 +37,7 @@ internal sealed partial record FineCell(bool OfPersons, (FineBand Band, string F
         var (text, fines, ofPersons) = (WithHeadingUnit(cell, heading), new List<FineCell>(), MentionsPersons(heading));
         // A range with increments is rejected, because its midpoint would be an amount that the table does not intend.
         if (IncrementPattern.IsMatch(text))
-            return [new(ofPersons, Read: null, "罚款区间之内另有逐项累加的规则，不能按区间的平均值计算。请把这一行按累加的结果拆成几行，或者按模板写成公式。")];
+            return [new(ofPersons, Read: null, "罚款区间之内另有逐项累加的规则，不能按区间的平均值计算。请将该行按累加的结果拆成几行，或按模板写成公式。")];
         foreach (var clause in ClauseSeparator.Split(text))
         {
             ofPersons = MentionsPersons(clause) || (ofPersons && !clause.Contains("对单位", StringComparison.Ordinal));
@@ -45,13 +45,13 @@ internal sealed partial record FineCell(bool OfPersons, (FineBand Band, string F
                 continue;
             var read = SheetFigures.ParseBand(clause);
             var fault =
-                read is null ? $"罚款“{clause}”读不出，请写成“2万元以上4万元以下”“1万元以下”或者“20万元”的样子。"
-                : fines.Exists(each => each.OfPersons == ofPersons) ? "一格里有两个罚款数额，请按情节分成两行。"
+                read is null ? $"罚款“{clause}”无法识别，请按“2万元以上4万元以下”“1万元以下”或“20万元”的格式填写。"
+                : fines.Exists(each => each.OfPersons == ofPersons) ? "单元格中有两个罚款数额，请按情节分成两行。"
                 : null;
             fines.Add(new(ofPersons, fault is null ? read : null, fault));
         }
         return fines.Count == 0 && (text.Contains("罚款", StringComparison.Ordinal) ? !text.Contains('不', StringComparison.Ordinal) : text.Any(char.IsDigit))
-            ? [new(ofPersons, Read: null, $"罚款“{cell}”读不出数额或者单位，请写成“2万元以上4万元以下”的样子。")]
+            ? [new(ofPersons, Read: null, $"罚款“{cell}”无法识别数额或单位，请按“2万元以上4万元以下”的格式填写。")]
             : fines;
     }
 

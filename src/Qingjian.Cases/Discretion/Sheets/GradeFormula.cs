@@ -53,7 +53,7 @@ internal sealed partial record GradeFormula(string Formula, IReadOnlyList<int> A
     public static string? CheckWording(string written) =>
         written.Length > MaxLength ? $"公式不能超过{MaxLength}个字。"
         : KnownTokenPattern.Replace(Normalise(written), "") is { Length: > 0 } unknownText
-            ? $"公式中的“{unknownText}”读不懂。可以用下限、上限、第一项、首要、平均(其他)、平均(各项)、合计(各项)、数字、加减乘除和乘方。"
+            ? $"公式中的“{unknownText}”无法识别。可以用下限、上限、第一项、首要、平均(其他)、平均(各项)、合计(各项)、数字、加减乘除和乘方。"
         : null;
 
     /// <param name="written">The formula in words.</param>
@@ -66,7 +66,7 @@ internal sealed partial record GradeFormula(string Formula, IReadOnlyList<int> A
         var text = Normalise(written);
         var (usesLeading, usesFirst) = (text.Contains("首要", StringComparison.Ordinal), text.Contains("第一项", StringComparison.Ordinal));
         if (usesLeading && (leading < 0 || usesFirst))
-            return RefuseFormula("公式用到首要因素，表中没有注明哪一项是。请在该因素的名称后注明“首要”；各表都是第一项的，公式中请写“第一项”。");
+            return RefuseFormula("公式用到首要因素，但表中未注明首要因素。请在该因素的名称后注明“首要”；各表都是第一项的，公式中请填写“第一项”。");
         var (singleIndex, averaged) = (
             usesLeading ? leading
             : usesFirst ? 0
@@ -75,9 +75,9 @@ internal sealed partial record GradeFormula(string Formula, IReadOnlyList<int> A
         );
         text = AggregatePattern.Replace(text, ExpandAggregate).Replace(usesLeading ? "首要" : "第一项", $"F{singleIndex + 1}", StringComparison.Ordinal);
         if (!text.All(char.IsAscii) || text.Contains("()", StringComparison.Ordinal))
-            return RefuseFormula("公式中的“其他”“各项”要写在平均(…)或者合计(…)的括号里；用到“其他”的，公式中要有“第一项”或者“首要”，表中要有两个以上因素。");
+            return RefuseFormula("公式中的“其他”“各项”须写在平均(…)或合计(…)的括号中；用到“其他”的，公式中须有“第一项”或“首要”，表中须有两个以上因素。");
         return averaged.Append(singleIndex).Where(at => at >= 0).Distinct().Count() < count
-            ? RefuseFormula("公式没有用到表中的每一个因素，请核对。")
+            ? RefuseFormula("公式未使用表中的全部因素，请核对。")
             : new GradeFormula(text, [.. averaged.Where(at => at != singleIndex)]);
 
         string ExpandAggregate(Match over)

@@ -25,9 +25,9 @@ internal static class GradeReader
             if (name.Length > 0 && (factors.Count == 0 || factors[^1].Name != name))
                 factors.Add((name, line.Cells.Any(cell => cell.Contains("首要", StringComparison.Ordinal)), []));
             if (factors.Count == 0 || text.Length == 0)
-                faults.Add($"{line.Place}：没有写明裁量因素或者情节。被分页拆开的行请合成一行。");
+                faults.Add($"{line.Place}：未写明裁量因素或情节。被分页拆开的行请合成一行。");
             else if (SheetFigures.ParseGrade(gradeText) is not { } grade)
-                faults.Add($"{line.Place}：等级“{gradeText}”读不出，请写成1至9中的一个数；有负数或者小数的表请按模板导入。");
+                faults.Add($"{line.Place}：等级“{gradeText}”无法识别，请填写为1至9中的一个数；有负数或小数的表请按模板导入。");
             else
                 factors[^1].Grades.Add((text, grade));
         }
@@ -39,7 +39,7 @@ internal static class GradeReader
         var remarkFormula = GradeFormula.FindInRemark(sheet.Remark);
         var written = remarkFormula is not null && (formula is null || GradeFormula.CheckWording(remarkFormula) is null) ? remarkFormula : formula;
         if (written is null)
-            return baseSheet with { Faults = [$"{sheet.Head!.Place}：表中只有等级，没有把等级折算成罚款的公式。请照文件的总则填写“等级表的公式”，再预览。"] };
+            return baseSheet with { Faults = [$"{sheet.Head!.Place}：表中只有等级，没有将等级折算成罚款的公式。请按文件的总则填写“等级表的公式”，再预览。"] };
         if (!GradeFormula.BuildForSheet(written, factors.Count, leading).Try(out var gradeFormula, out var why))
             return baseSheet with
             {

@@ -43,7 +43,7 @@ internal sealed partial class GridReader
         var title = sheet.Titles.LastOrDefault(each => !each.Contains('。', StringComparison.Ordinal)) ?? string.Concat(sheet.Titles);
         baseSheet = baseSheet with { Name = ReadSheet.ShortenName(name.Length > 0 ? name : title) };
         if (baseSheet.Penalty.Count == 0)
-            reader.faults.Add($"{sheet.Place}：“处罚依据”、标题和备注中都没有读到条款，请写成《法规名称》第×条第×款第×项。");
+            reader.faults.Add($"{sheet.Place}：“处罚依据”、标题和备注中都未读取到条款，请填写为《法规名称》第×条第×款第×项。");
         var hasGrades = head.FindColumn("权重", "百分值", "百分比", "罚款", "处罚幅度", "处罚标准") < 0 && GradeReader.CanRead(sheet);
         var columns = !reader.IsWithinLimits() || hasGrades ? [] : reader.ReadColumns();
         if (reader.faults.Count > 0)
@@ -67,7 +67,7 @@ internal sealed partial class GridReader
         if (sheet.Grid.Count is 0 or > MaxRows)
             AddFault(head, $"表头下面应有1至{MaxRows}行。");
         else if (sheet.Grid.Find(line => line.Cells.Where((_, at) => at != actColumn).Any(cell => cell.Length > LongestText)) is { } longLine)
-            AddFault(longLine, $"一格不能超过{LongestText}个字。");
+            AddFault(longLine, $"单元格内容不能超过{LongestText}个字。");
         else
             return true;
         return false;
@@ -81,7 +81,7 @@ internal sealed partial class GridReader
             return ReadBands(fines);
         return head.FindColumn("百分比") is >= 0 and var share
             ? ReadWeights(share)
-            : AddFault(head, "表头中没有“裁量权重”“裁量等级”或者“罚款”一列，或者它前面没有情节。");
+            : AddFault(head, "表头中没有“裁量权重”“裁量等级”或“罚款”一列，或该列之前没有情节。");
     }
 
     private List<Column> ReadWeights(int first)
@@ -95,15 +95,15 @@ internal sealed partial class GridReader
         var startsAtZero =
             formulas.Count == 1 && !sheet.Grid.Exists(line => line.Cells.Any(IsStart)) && !sheet.Remark.Contains("起点", StringComparison.Ordinal);
         if (factor < 0 || factor + 1 >= first || (at < 0 && !startsAtZero))
-            return AddFault(head, "权重表要有“裁量要素”“违法程度”“裁量权重”三列，和一行写着百分数的“裁量起点”。");
+            return AddFault(head, "权重表须有“裁量要素”“违法程度”“裁量权重”三列，以及一行填有百分数的“裁量起点”。");
         var start = startsAtZero ? head with { Cells = [.. Enumerable.Repeat("", first), "0%"] } : sheet.Grid[at];
         if (!start.Cells.Any(IsStart) && start.Cells.Take(first).Skip(factor).Any(cell => cell.Length > 0))
-            return AddFault(sheet.Grid.FindLast(line => line.Cells.Any(IsStart))!, "裁量起点读不出，请写成百分数或者1/3这样的分数。");
+            return AddFault(sheet.Grid.FindLast(line => line.Cells.Any(IsStart))!, "裁量起点无法识别，请填写为百分数或1/3这样的分数。");
         var starts = Enumerable.Range(first, start.Cells.Count - first).Where(column => start.Cell(column) is not ("" or "/")).ToList();
         if (formulas.Contains(null))
-            return AddFault(sheet.Grid[^1], "下面备注中的公式读不懂。可以读的是“罚款金额=裁量百分值总和×100万”，或者“……总和×所需处置费用×5倍”。");
+            return AddFault(sheet.Grid[^1], "下面备注中的公式无法识别。支持的格式为“罚款金额=裁量百分值总和×100万”，或“……总和×所需处置费用×5倍”。");
         if (formulas.Count != starts.Count && (formulas.Count, starts.Count) != (0, 1))
-            return AddFault(start, $"有{starts.Count}个裁量起点，备注中却有{formulas.Count}个公式。请按起点的顺序各写一个公式。");
+            return AddFault(start, $"有{starts.Count}个裁量起点，但备注中有{formulas.Count}个公式。请按起点的顺序各写一个公式。");
         return
         [
             .. starts.Select(
@@ -124,7 +124,7 @@ internal sealed partial class GridReader
                 if (name.Length > 0 && (factors.Count == 0 || factors[^1].Name != name))
                     factors.Add((name, []));
                 if (factors.Count == 0 || grade.Length == 0)
-                    AddFault(line, "没有写明裁量要素或者违法程度。被分页拆开的行请合成一行。");
+                    AddFault(line, "未写明裁量要素或违法程度。被分页拆开的行请合成一行。");
                 else
                     factors[^1].Grades.Add((grade, WeightOf(line, cell)));
             }
@@ -154,7 +154,7 @@ internal sealed partial class GridReader
         {
             var percent = SheetFigures.ParseWeight(cell, inPercent);
             if (percent is null)
-                AddFault(line, $"权重“{cell}”读不出，请写成百分数或者1/8这样的分数；被表格软件变成日期的，请把该格设为文本。");
+                AddFault(line, $"权重“{cell}”无法识别，请填写为百分数或1/8这样的分数；如被表格软件变成日期，请将该格设为文本。");
             return percent ?? 0;
         }
     }
@@ -163,7 +163,7 @@ internal sealed partial class GridReader
     {
         var at = sheet.Grid.FindIndex(line => line.Cells.Skip(first).Any(HasFigure));
         if (at < 0)
-            return AddFault(head, "罚款一列没有数额，请写成“2万元以上4万元以下”的样子。");
+            return AddFault(head, "罚款一列没有数额，请按“2万元以上4万元以下”的格式填写。");
         // Rows above the first amount continue the headings, unless they contain a penalty other than a fine.
         var top = sheet.Grid.FindIndex(0, at + 1, line => NonFineWords.Any(line.Cell(first).Contains)) is >= 0 and var unfined ? unfined : at;
         var (rows, inheritedCells) = (new List<(SheetLine Line, string Text)>(), new string[first - actColumn - 1]);
@@ -195,11 +195,11 @@ internal sealed partial class GridReader
         {
             cell = mayBeMerged && line.Cell(column).Length == 0 ? cell : line.Cell(column);
             if (cell == "/" || (!HasFigure(cell) && NonFineWords.Any(cell.Contains) && !cell.Contains('元', StringComparison.Ordinal)))
-                notes.Add($"“{text}”一行没有罚款（{cell}），没有列为档次。");
+                notes.Add($"“{text}”一行没有罚款（{cell}），未列为档次。");
             else if (SheetFigures.ParseBand(cell) is not var (band, unit))
-                AddFault(line, $"罚款“{cell}”读不出，请写成“2万元以上4万元以下”“1万元以下”或者“20万元”的样子。");
+                AddFault(line, $"罚款“{cell}”无法识别，请按“2万元以上4万元以下”“1万元以下”或“20万元”的格式填写。");
             else if ((figures ??= unit) != unit)
-                AddFault(line, $"罚款“{cell}”按{unit}计，上面各行按{figures}计。请把这张表分成两张。");
+                AddFault(line, $"罚款“{cell}”按{unit}计，上面各行按{figures}计。请将该表分成两张。");
             else if (bands.Exists(each => each.Text == text && each.Band != band))
                 AddFault(line, $"情节“{text}”在上面已有另一个罚款数额。被分页拆开的行请合成一行。");
             else if (!bands.Contains((text, band)))

@@ -50,7 +50,7 @@ internal static class ImportSheets
         [Label("没有对应案由", Tone.Near)]
         Unmatched,
 
-        [Label("读不出", Tone.Bad)]
+        [Label("无法识别", Tone.Bad)]
         Unread,
 
         [Label("以前已导入", Tone.Paused)]
@@ -82,7 +82,7 @@ internal static class ImportSheets
             return why;
         var file = request.FileId is { Length: > 0 } fileId && await files.Find([fileId], ct) is [var found] ? found : null;
         if (file is null && request.Pasted is not { Length: > 0 and <= LongestPaste })
-            return Refusal.OfField("table-file", "fileId", "请选择表格文件，或者粘贴表格；粘贴的内容太多的，请存成文件再导入。");
+            return Refusal.OfField("table-file", "fileId", "请选择表格文件，或粘贴表格；如内容过多，请保存为文件再导入。");
         await using var content = file is null ? new MemoryStream(Encoding.UTF8.GetBytes(request.Pasted!)) : files.Open(file);
         var read = Read(content, head.Formula);
         if (file is null && CheckPastedCells(request.Pasted!, read) is { } pasteRefusal)
@@ -138,9 +138,9 @@ internal static class ImportSheets
                 sheet.IsItem ? TierChoice.MatchDuty(tiers, sheet.Duty) : TierChoice.MatchSheet(tiers, ownTable.Read(), sheet.Penalty, sheet.Duty)
             );
             var unmatchedNote = tiers.Exists(tier => tier.HasPenaltyIn(sheet.Penalty))
-                ? "案由库有这一条款，但各档的法定幅度都与表中的数额不合，请核对。"
-                : "案由库里没有这一条款。请先在案由库补充，再点这张表的“更正适用范围”。";
-            string[] multiTierNotes = ownTable.TierKeys().Length > 1 ? ["对应了不止一个档次。有不适用的，请在“更正适用范围”中去掉。"] : [];
+                ? "案由库有该条款，但各档的法定幅度都与表中的数额不符，请核对。"
+                : "案由库中没有该条款。请先在案由库补充，再点该表的“更正适用范围”。";
+            string[] multiTierNotes = ownTable.TierKeys().Length > 1 ? ["对应多个档次。如有不适用的档次，请在“更正适用范围”中去掉。"] : [];
             if (!head.Preview)
             {
                 var work = workflow.BeginCreate(ownTable, "import", file is null ? "粘贴导入" : $"导入{file.Name}", ct);
@@ -176,7 +176,7 @@ internal static class ImportSheets
             return sheets;
         return Refusal.Of(
             "table-unreadable",
-            "没有找到表头带“违法行为”或者“裁量因素”的裁量表或者目录。直接从PDF复制的文字没有格子，请先用WPS把PDF转成表格或者文档，再从那里复制。"
+            "未找到表头带“违法行为”或“裁量因素”的裁量表或目录。直接从PDF复制的文字不含单元格，请先用WPS将PDF转成表格或文档，再从中复制。"
         );
     }
 
@@ -190,8 +190,8 @@ internal static class ImportSheets
             : Refusal.OfField(
                 "table-unreadable",
                 "pasted",
-                "粘贴的只有一行行文字，没有单元格（直接从PDF复制就是这样），分不清哪个情节对应哪个权重或者金额。"
-                    + "请用WPS的“PDF转Excel”或者“PDF转Word”转换，再上传转成的表格，或者从那里选中整张表复制。"
+                "粘贴的内容为纯文本，不含单元格（常见于直接从PDF复制），无法确定情节与权重或金额的对应关系。"
+                    + "请用WPS的“PDF转Excel”或“PDF转Word”转换，再上传转成的表格，或从中选取整张表复制。"
             );
 
     private static Outcome<Request> ValidateRequest(Request request)
@@ -203,7 +203,7 @@ internal static class ImportSheets
             if (percent is < 0 or > 100)
                 faults.Add(field, "应在0至100之间。");
         if (head.Rounding is { } rounding && !FineRounding.All.Contains(rounding))
-            faults.Add("rounding", "只能取整到元、十元、百元、千元或者万元，请重新选择。");
+            faults.Add("rounding", "只能取整到元、十元、百元、千元或万元，请重新选择。");
         if (head.Formula is { } formula && GradeFormula.CheckWording(formula) is { } formulaError)
             faults.Add("formula", formulaError);
         if (faults.Join() is { } refusal)

@@ -69,10 +69,10 @@ internal static partial class ListReader
         var effects = ParseEffects(parts[0]) ?? ParseEffects(columns.Heading);
         var fault =
             number.Length is 0 or > 4 || sheetItem.Name.Length is 0 or > 200 ? "请填写序号和违法行为（200字以内）。"
-            : conditions.Count is 0 or > MaxConditions || conditionsText.Length > LongestText ? $"请写明1至{MaxConditions}项条件，以（1）（2）编号。"
+            : conditions.Count is 0 or > MaxConditions || conditionsText.Length > LongestText ? $"请填写1至{MaxConditions}项条件，以（1）（2）编号。"
             : parts.Count > 1 && parts[0].Contains("之一", StringComparison.Ordinal) ? "条件是“之一”即可的，请每种情形各写一行。"
-            : effects is null ? "看不出符合条件以后怎样处理，请写明不予处罚、可以不予处罚、从轻、减轻或者不予行政强制。"
-            : sheetItem.Duty.Count == 0 && duty != "全部" ? "“违反条款”中没有读到条款，请写成《法规名称》第×条；适用于各种违法行为的填“全部”。"
+            : effects is null ? "无法判断符合条件后的处理方式，请说明不予处罚、可以不予处罚、从轻、减轻或不予行政强制。"
+            : sheetItem.Duty.Count == 0 && duty != "全部" ? "“违反条款”中未读取到条款，请填写为《法规名称》第×条；适用于各种违法行为的填“全部”。"
             : null;
         if (fault is not null)
             return sheetItem with { Faults = [$"{lines[0].Place}：{fault}"] };

@@ -31,7 +31,7 @@ internal static class RegisterReader
                 parts[0].Penalty is [_, ..] cited && !firstItemByCitation.TryAdd(string.Join('；', cited), item)
                     ? firstItemByCitation[string.Join('；', cited)]
                     : null;
-            string[] duplicateNotes = first is null ? [] : [$"与{first.Clause}“{ReadSheet.ShortenName(first.Act)}”引用的条款相同，请核对条、款、项是否写错。"];
+            string[] duplicateNotes = first is null ? [] : [$"与{first.Clause}“{ReadSheet.ShortenName(first.Act)}”引用的条款相同，请核对条、款、项是否有误。"];
             foreach (
                 var sheet in item.Head.Fines.Count == 0 ? GridReader.Read(ProvinceSheet.Of(item), formula) : parts.SelectMany(part => ReadTables(item, part))
             )
@@ -71,8 +71,8 @@ internal static class RegisterReader
             Penalty = part.Penalty,
         };
         var fault =
-            item.Act.Length == 0 ? "没有写明违法行为。被分页拆开的行请合成一行。"
-            : part.Penalty.Count == 0 ? "法律依据中没有读到条款，请写成《法规名称》第×条第×款第×项。"
+            item.Act.Length == 0 ? "未写明违法行为。被分页拆开的行请合成一行。"
+            : part.Penalty.Count == 0 ? "法律依据中未读取到条款，请填写为《法规名称》第×条第×款第×项。"
             : part.Lines.Count > GridReader.MaxRows ? $"一项违法行为不能超过{GridReader.MaxRows}行。"
             : null;
         if (fault is not null)
@@ -82,7 +82,7 @@ internal static class RegisterReader
         {
             List<string> notes =
                 part.Label.Length > 0 && !part.Basis.Contains('《', StringComparison.Ordinal)
-                    ? ["这几行的法律依据没有写条款，按上面各行的条款对应，请核对。"]
+                    ? ["这些行的法律依据未注明条款，按上面各行的条款对应，请核对。"]
                     : [];
             var grades = ReadGrades(head, part, column, notes);
             var byOfPersons = grades.GroupBy(grade => grade.Fine.OfPersons).ToList();
@@ -134,13 +134,13 @@ internal static class RegisterReader
             var fault =
                 text.Length == 0 ? "有罚款而没有情节。被分页拆开的行请合成一行。"
                 : text.Length > LongestText ? $"情节不能超过{LongestText}个字。"
-                : cell.Length == 0 ? "有情节而没有罚款。与上一行相同的请合并单元格，不罚款的请填“/”。"
+                : cell.Length == 0 ? "有情节而没有罚款。与上一行相同的请合并单元格，不罚款的请填写“/”。"
                 : null;
             var fines = fault is null
                 ? FineCell.ParseFines(cell, head.Line.Cell(column))
                 : [new(FineCell.MentionsPersons(head.Line.Cell(column)), Read: null, fault)];
             if (fines.Count == 0)
-                notes.Add($"“{text}”一行没有罚款（{cell}），没有列为档次。");
+                notes.Add($"“{text}”一行没有罚款（{cell}），未列为档次。");
             grades.AddRange(fines.Select(fine => new Grade(line, text, fine with { OfPersons = persons || fine.OfPersons })));
         }
         return grades;
@@ -152,7 +152,7 @@ internal static class RegisterReader
                 .Select(grade =>
                     grade.Fine.Fault is { } fault ? $"{grade.Line.Place}：{fault}"
                     : grades.Find(other => other.Text == grade.Text && other.Fine.Read is not null)!.Fine.Read != grade.Fine.Read
-                        ? $"{grade.Line.Place}：情节“{grade.Text}”在上面已有另一个罚款数额。请写明两行的区别。"
+                        ? $"{grade.Line.Place}：情节“{grade.Text}”在上面已有另一个罚款数额。请填写两行的区别。"
                     : null
                 )
                 .OfType<string>()

@@ -39,7 +39,7 @@ internal static partial class SheetRemark
     /// <summary>Warns the person who confirms the sheet about a rounding rule that could not be read. Empty for any other remark.</summary>
     public static IEnumerable<string> ListWarnings(string remark) =>
         ExtractRoundingText(remark).Length > 0 && ParseRounding(remark) is null
-            ? ["备注提到取整，但读不出方向或者单位。请在“取整”一栏选定，否则罚款算到元。"]
+            ? ["备注提到取整，但无法识别方向或单位。请在“取整”一栏选定，否则罚款精确到元。"]
             : [];
 
     /// <summary>Whether a factor that does not apply to a case is left out.</summary>

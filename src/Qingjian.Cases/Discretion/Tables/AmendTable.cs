@@ -13,7 +13,7 @@ internal sealed class AmendTable(Rulebook book) : EntityAction<OwnTable, AmendTa
     public static Refusal? CheckMayEdit(Caller caller) =>
         caller.May(Permission.ConfirmRules) || caller.May(Permission.DispatchTasks)
             ? null
-            : Refusal.OfCaller("no-duty", "裁量表由法制审核人员或者执法负责人导入和更正。");
+            : Refusal.OfCaller("no-duty", "裁量表由法制审核人员或执法负责人导入和更正。");
 
     /// <summary>Returns a refusal if the first or last day is invalid, otherwise null.</summary>
     public static Refusal? ValidateDates(DateOnly first, DateOnly? last) =>
@@ -38,7 +38,7 @@ internal sealed class AmendTable(Rulebook book) : EntityAction<OwnTable, AmendTa
             if (keys.Count == 0 || tiers.Count != keys.Distinct().Count())
                 return Refusal.OfField("table-tiers", "tiers", "请从案由库中选择至少一个档次。");
             if (tiers.Find(tier => table is not null && !tier.AcceptsTable(table)) is { } unfitTier)
-                return Refusal.OfField("table-tiers", "tiers", $"表中的罚款数额不是按“{unfitTier.Said}”的法定幅度定的，不能用于该档。");
+                return Refusal.OfField("table-tiers", "tiers", $"表中的罚款数额不是按“{unfitTier.Said}”的法定幅度确定的，不能用于该档。");
             entity.BindToTiers(tiers);
         }
         (entity.FirstDay, entity.LastDay, entity.AmendedBy) = (request.FirstDay, request.LastDay, work.Caller.PersonId);

@@ -10,10 +10,10 @@ internal sealed class ConfirmTable(IDivisions divisions) : EntityAction<OwnTable
 
     public override Task<Refusal?> Guard(OwnTable entity, UnitOfWork work) =>
         Task.FromResult(
-            !CanConfirm(work.Caller) ? Refusal.OfCaller("no-duty", "裁量表由法制审核人员或者局领导确认。")
+            !CanConfirm(work.Caller) ? Refusal.OfCaller("no-duty", "裁量表由法制审核人员或局领导确认。")
             : work.Caller.Is(entity.AmendedBy ?? entity.ImportedBy)
-                ? Refusal.Of("table-own", "导入或者最后更正裁量表的人不能自己确认，请由另一名法制人员或者局领导核对。")
-            : entity.IsUnmatched() ? Refusal.Of("table-unmatched", "还没有对应到案由，请先点“更正适用范围”。案由库里没有它引用的条款的，请先在案由库补充。")
+                ? Refusal.Of("table-own", "导入或最后更正裁量表的人不能自己确认，请由另一名法制人员或局领导核对。")
+            : entity.IsUnmatched() ? Refusal.Of("table-unmatched", "尚未对应到案由，请先点击“更正适用范围”。如案由库中没有其引用的条款，请先在案由库补充。")
             : null
         );
 

@@ -19,7 +19,7 @@ internal static class ImportTable
     )
     {
         if (await files.Find([request.FileId], ct) is not [var file])
-            return Refusal.Of("table-file", "没有找到上传的文件，请重新选择。");
+            return Refusal.Of("table-file", "未找到上传的文件，请重新选择。");
         var (id, division) = (NewId.Make(), db.Caller.DivisionCode);
         await using var content = files.Open(file);
         if (!TableReader.Read(content, id, book.Causes(db.Today)).Try(out var text, out var why) || !OwnTable.Read(text).Try(out var table, out why))

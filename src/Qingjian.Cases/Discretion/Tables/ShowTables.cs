@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Discretion.Tables;
 /// <summary>Discretion tables to be read and downloaded: a bureau's own, and those of <c>law/discretion</c>.</summary>
 internal static class ShowTables
 {
-    private const string NoTier = "还没有对应到案由";
+    private const string NoTier = "尚未对应到案由";
     private const int MaxTiers = 60;
 
     internal sealed record Row(
@@ -109,7 +109,7 @@ internal static class ShowTables
 
     // A province's sheet cannot be downloaded, because the template cannot represent its content.
     private static Outcome<FileContentHttpResult> DownloadOwn(OwnTable? own) =>
-        own is { Cited.Length: > 0 } ? Refusal.Of("table-not-template", "这张表不是按模板导入的，请下载导入时的原文件。") : Download(own?.Read());
+        own is { Cited.Length: > 0 } ? Refusal.Of("table-not-template", "该表不是按模板导入的，请下载导入时的原文件。") : Download(own?.Read());
 
     // Lists the tiers to which the table applies, then the candidate tiers. Candidates are found by the search words or, if there are none, by the articles
     // that the table cites.
@@ -136,22 +136,22 @@ internal static class ShowTables
         yield return $"{(table.Model == "bands" ? TableWords.Bands : TableWords.WordOf(TableWords.Models, table.Model))}："
             + table.Model switch
             {
-                "bands" => "按情节确定一档，一般情形取该档罚款区间的平均值，从重不低于它，从轻低于它，都不出该档。",
-                "interval" => "一般情形取法定幅度的平均值，从重不低于它，从轻低于它。",
+                "bands" => "按情节确定一档，一般情形取该档罚款区间的平均值，从重不低于平均值，从轻低于平均值，均不超出该档。",
+                "interval" => "一般情形取法定幅度的平均值，从重不低于平均值，从轻低于平均值。",
                 "expression" => $"罚款 = {table.Formula}（LOW、HIGH为法定最低额、最高额）。",
                 _ => $"罚款 =（起点 + 各因素的百分值）× 法定最高额；起点为{start}，合计以{table.CapPercent}%为限。",
             };
         if (!table.GivesInterval)
-            yield return $"从重至多加法定最高额的{table.HeavierMost}%，从轻至多减{table.LighterMost}%，都不出法定幅度。";
+            yield return $"从重至多加法定最高额的{table.HeavierMost}%，从轻至多减{table.LighterMost}%，均不超出法定幅度。";
         yield return $"减轻至多减去法定最低额的{table.MitigatedMost}%。超过这些幅度的须集体讨论。";
         if (table.Rounding is { } rounding)
-            yield return $"最后{rounding.InWords()}，取整不出法定幅度，不算偏离。";
+            yield return $"最后{rounding.InWords()}，取整不超出法定幅度，不视为偏离。";
         if (table.Factors.Any(factor => factor.MayNotApply))
             yield return "注明可以不涉及的因素，本案不涉及的不计入合计和平均值。";
         if (table.WrittenFor is not null)
             yield return "未查明的因素按最轻档计。";
         else if (table.Factors.Count > 0)
-            yield return $"未查明的因素按最轻档计。违法次数和投诉自{TableWords.WordOf(TableWords.LookBacks, table.LooksBackFromAct)}起往前数，当日不计。";
+            yield return $"未查明的因素按最轻档计。违法次数和投诉自{TableWords.WordOf(TableWords.LookBacks, table.LooksBackFromAct)}起向前计算，当日不计。";
     }
 
     private static Trial RunVector(DiscretionTable table, TestVector vector) =>

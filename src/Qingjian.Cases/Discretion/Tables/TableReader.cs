@@ -48,10 +48,10 @@ internal sealed partial class TableReader
         foreach (var sheet in sheets)
             reader.ClassifyRows(sheet);
         if (reader.heads.Count == 0)
-            return Refusal.Of("table-unreadable", "文件里没有“名称”“发布机关”“模型”等项目，不是裁量表。请下载模板填写后再上传。");
+            return Refusal.Of("table-unreadable", "文件中没有“名称”“发布机关”“模型”等项目，不是裁量表。请下载模板填写后再上传。");
         var text = reader.BuildLawJson(id, catalogue).ToJsonString(StoredJson.Options);
         if (reader.faults.Count > 0)
-            return reader.Refuse("table-faults", $"裁量表有{reader.faults.Count}处要改正，没有导入。");
+            return reader.Refuse("table-faults", $"裁量表有{reader.faults.Count}处需改正，未导入。");
         if (!OwnTable.Read(text).Try(out var table, out why))
             return why;
         if (TableTrial.FindFlaw(table) is { } flaw)
@@ -68,14 +68,14 @@ internal sealed partial class TableReader
         )
             return Refusal.Of(
                 "table-vectors",
-                $"因素“{untestedFactor.Name}”可以不涉及，却没有这种情形的测试向量，没有导入。请补充一行，写“{untestedFactor.Id}={NotApplicable}”。"
+                $"因素“{untestedFactor.Name}”可以不涉及，但缺少该情形的测试向量，未导入。请补充一行，写“{untestedFactor.Id}={NotApplicable}”。"
             );
         foreach (var (vector, line) in table.Vectors.Zip(reader.vectors))
             if (!TableTrial.Run(table, vector).Try(out var result, out why))
                 reader.faults.Add((line.Place, why.Message));
             else if (result.Final != vector.Expected)
                 reader.faults.Add((line.Place, $"应得 {vector.Expected} 元，按此表算得 {result.Final} 元：{string.Join('；', result.Working)}。"));
-        return reader.faults.Count > 0 ? reader.Refuse("table-vectors", $"{reader.faults.Count}个测试向量没有通过，没有导入。请对照原文核对数值。") : text;
+        return reader.faults.Count > 0 ? reader.Refuse("table-vectors", $"{reader.faults.Count}个测试向量未通过，未导入。请对照原文核对数值。") : text;
     }
 
     private Refusal Refuse(string code, string message) =>
@@ -118,7 +118,7 @@ internal sealed partial class TableReader
                 MatchTitle(row.Cell(name), Heads) is { } head
                 && !heads.TryAdd(head, new(place, new Dictionary<string, string> { [head] = row.Cell(value) }))
             )
-                faults.Add((place, $"“{head}”填了两次，请只留一行。"));
+                faults.Add((place, $"“{head}”重复，请仅保留一行。"));
         }
     }
 
@@ -140,9 +140,7 @@ internal sealed partial class TableReader
             faults.Add(
                 (
                     "因素",
-                    model == "interval"
-                        ? "幅度模型不用因素，请删除因素表的各行，或者改用其他模型。"
-                        : $"请填写因素表，表头为{string.Join('、', FactorColumns)}。"
+                    model == "interval" ? "幅度模型无需因素，请删除因素表的各行，或改用其他模型。" : $"请填写因素表，表头为{string.Join('、', FactorColumns)}。"
                 )
             );
         if (vectors.Count is < FewestVectors or > MaxVectors)
@@ -186,7 +184,7 @@ internal sealed partial class TableReader
     {
         var percent = ReadNumber(FindHeadLine(title), title, 0, 100) ?? 0;
         if (percent is > 0 and < 1)
-            faults.Add((FindHeadLine(title).Place, $"{title}不到1，可能是表格软件去掉了百分号，请写成{UserInput.TrimZeros(percent * 100)}。"));
+            faults.Add((FindHeadLine(title).Place, $"{title}不到1，可能是表格软件去掉了百分号，请填写为{UserInput.TrimZeros(percent * 100)}。"));
         return percent;
     }
 
@@ -195,7 +193,7 @@ internal sealed partial class TableReader
         var (line, typed) = (FindHeadLine(Causes), UserInput.NameKey(ReadText(FindHeadLine(Causes), Causes, required: true)));
         var codes = CausePattern.Matches(typed).Select(each => each.Value).Distinct().ToList();
         if (typed is not ("" or AllCauses) && CausePattern.Replace(typed, "").Trim('、', ',', ';', '/') is { Length: > 0 } rest)
-            faults.Add((line.Place, $"适用案由中的“{rest}”不是案由编号。请逐个填写，如V003、V004，或者填“{AllCauses}”。"));
+            faults.Add((line.Place, $"适用案由中的“{rest}”不是案由编号。请逐个填写，如V003、V004，或填“{AllCauses}”。"));
         foreach (var code in codes.Where(code => catalogue.All.All(each => each.Code != code)))
             faults.Add((line.Place, $"没有案由{code}，请核对。"));
         return codes;
@@ -211,7 +209,7 @@ internal sealed partial class TableReader
             if (factors is [.., var last] && (id.Length == 0 || id == last.Id))
                 last.Lines.Add(line);
             else if (!IdPattern.IsMatch(id) || factors.Exists(each => each.Id == id))
-                faults.Add((line.Place, $"因素编号“{id}”应为一个字母加数字，如F1；同一因素的各行要连在一起。"));
+                faults.Add((line.Place, $"因素编号“{id}”应为一个字母加数字，如F1；同一因素的各行须连续排列。"));
             else
                 factors.Add((id, [line]));
         }
@@ -231,10 +229,10 @@ internal sealed partial class TableReader
         foreach (var line in lines)
         {
             if (ReadText(line, FactorName) is { Length: > 0 } other && other != name)
-                faults.Add((line.Place, $"因素{id}在上面叫“{name}”，这里叫“{other}”。是另一个因素的，请填写它的编号。"));
+                faults.Add((line.Place, $"因素{id}在上方名为“{name}”，此处名为“{other}”。如为另一因素，请填写其编号。"));
             var from = SplitParts(ReadText(line, From)).Select(part => ReadNumber(line, From, part, 0, MaxYuan) ?? 0).ToList();
             if (from.Count > 0 && (from.Count != facts.Count || from.Zip(previousStarts).Any(headColumns => headColumns.First <= headColumns.Second)))
-                faults.Add((line.Place, "每一项自动取值要有一个起点，并且大于上一档的起点。"));
+                faults.Add((line.Place, "每一项自动取值须有一个起点，并且大于上一档的起点。"));
             previousStarts = from.Count > 0 ? from : previousStarts;
             options.Add(
                 new JsonObject
@@ -265,7 +263,7 @@ internal sealed partial class TableReader
         foreach (Match choice in ChoicePattern.Matches(typed))
             choices[choice.Groups["id"].Value] = choice.Groups["grade"].Success ? choice.Groups["grade"].Value : DiscretionFactor.NotApplicable;
         if (ChoicePattern.Replace(typed, "").Length > 0)
-            faults.Add((line.Place, $"{Chosen}应写成“F1=2；F2=1；F3={NotApplicable}”的样子。"));
+            faults.Add((line.Place, $"{Chosen}应填写为“F1=2；F2=1；F3={NotApplicable}”的格式。"));
         var (min, max) = (ReadNumber(line, Least, 0, MaxYuan, required: true), ReadNumber(line, Most, 1, MaxYuan, required: true));
         if (min > max)
             faults.Add((line.Place, "法定最低额不能大于最高额。"));
@@ -288,7 +286,7 @@ internal sealed partial class TableReader
         // 无 is a valid grade; in other columns it means an empty cell.
         var text = title == Grade ? cellText : UserInput.TextOrEmpty(cellText);
         var fault =
-            SheetText.IsError(text) ? $"{title}是没有结果或者出错的公式，请直接填写内容。"
+            SheetText.IsError(text) ? $"{title}是没有结果或出错的公式，请直接填写内容。"
             : text.Length > LongestText ? $"{title}不能超过{LongestText}个字。"
             : required && text.Length == 0 ? $"请填写{title}。"
             : null;
@@ -305,7 +303,7 @@ internal sealed partial class TableReader
         if (!UserInput.ReadNumber(text).Try(out var number, out var why))
             faults.Add((line.Place, $"{title}：{why.Message}"));
         else if (number < min || number > max || (title == From && UserInput.ToHalfWidth(text).EndsWith('%')))
-            faults.Add((line.Place, $"{title}应为{min}至{max}之间的数，现在是“{text}”。"));
+            faults.Add((line.Place, $"{title}应为{min}至{max}之间的数，当前为“{text}”。"));
         else
             return UserInput.TrimZeros(number);
         return null;

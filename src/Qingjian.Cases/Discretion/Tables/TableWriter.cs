@@ -17,7 +17,7 @@ internal static class TableWriter
             CellRule[] factorRules =
             [
                 new(0, 2, Choices: null, "一个字母加数字，如F1。同一因素的各档次各占一行，由轻到重。"),
-                new(3, 2, Choices: null, "取最高，或者累加。"),
+                new(3, 2, Choices: null, "取最高，或累加。"),
                 new(5, 2, Choices: null, "百分值写12，不写0.12；公式模型写等级。"),
                 new(6, 2, Choices: null, $"可以不填。{string.Join('、', Facts.Select(each => each.Word))}。"),
                 new(7, 2, Choices: null, "自动取值达到此数（含）即属本档。改正情况：0当场改正，1责令后改正，2没有改正；管理类别：1登记，2简化，3重点。"),
@@ -30,8 +30,8 @@ internal static class TableWriter
             CellRule[] vectorRules =
             [
                 new(2, 2, Choices: null, "如F1=2；F2=1：F1取第2档，F2取第1档。不涉及的写F3=不涉及。"),
-                new(3, 2, Choices: null, "从重、从轻、减轻，或者不填。"),
-                new(5, 2, Choices: null, "按原文手算或者取自官方算例；至少两行，全部算对才能导入。"),
+                new(3, 2, Choices: null, "从重、从轻、减轻，或不填。"),
+                new(5, 2, Choices: null, "按原文手算或取自官方算例；至少两行，全部验算通过方可导入。"),
             ];
             book.Add(
                 new SheetPlan("测试向量", [18, 18, 56, 10, 16, 18]) { FrozenRows = 1, Rules = vectorRules },
@@ -47,25 +47,25 @@ internal static class TableWriter
 
     private static object?[][] BuildHeadRows(DiscretionTable table) =>
         [
-            [Title, table.Rule.Title, "文书引用这个名称。名称、发布机关或者文号中有“示例”的只作参考，文书不引用。"],
+            [Title, table.Rule.Title, "文书引用该名称。名称、发布机关或文号中有“示例”的只作参考，文书不引用。"],
             [Issuer, table.Rule.Issuer, "制定裁量基准的机关。"],
-            [Document, table.Rule.Document, "发布它的文件的文号。"],
-            [Clause, table.Rule.Clause, "条款或者附表的编号。"],
-            [FirstDay, table.Rule.InForceFrom, "文件规定的第一天。修订后另导入一份，填新的日期。"],
+            [Document, table.Rule.Document, "发布文件的文号。"],
+            [Clause, table.Rule.Clause, "条款或附表的编号。"],
+            [FirstDay, table.Rule.InForceFrom, "文件规定的施行日期。修订后另导入一份，填新的日期。"],
             [Causes, table.AllCauses ? AllCauses : string.Join('、', table.Causes), $"案由编号，如V003、V004；通用的表填“{AllCauses}”。"],
             [Model, WordOf(Models, table.Model), "多因素百分比、权重累加：（起点＋各因素）×法定最高额；幅度：一般情形取平均值；公式：如二维叠加函数。"],
-            [Start, table.StartPercent, "不填的，多因素百分比按法定最低额÷最高额，权重累加按0。"],
+            [Start, table.StartPercent, "不填时，多因素百分比按法定最低额÷最高额，权重累加按0。"],
             [Cap, table.CapPercent, "起点和各因素之和的上限。"],
             [Formula, table.Formula, "算出罚款（元）。可用数字、因素编号、LOW（法定最低额）、HIGH（法定最高额）、加减乘除、乘方（^）、括号、" + Functions],
             [
                 Rounding,
                 table.Rounding?.InWords(),
-                "如“向下取整到百元”“四舍五入到千元”“向上取整到万元”，可到元、十元、百元、千元、万元。在从重、从轻之后取整，不出法定幅度。不填的算到元。",
+                "如“向下取整到百元”“四舍五入到千元”“向上取整到万元”，可到元、十元、百元、千元、万元。在从重、从轻之后取整，不超出法定幅度。不填时精确到元。",
             ],
             [HeavierMost, table.HeavierMost, "占法定最高额；超过的须集体讨论。"],
             [LighterMost, table.LighterMost, "占法定最高额；不低于法定最低额。"],
             [MitigatedMost, table.MitigatedMost, "占法定最低额。"],
-            [LookBack, WordOf(LookBacks, table.LooksBackFromAct), "违法次数和投诉从哪一天往前数：发现之日，或者违法行为之日。"],
+            [LookBack, WordOf(LookBacks, table.LooksBackFromAct), "违法次数和投诉向前追溯的起点：发现之日，或违法行为之日。"],
         ];
 
     private static IEnumerable<object?[]> BuildFactorRows(DiscretionTable table) =>

@@ -19,7 +19,7 @@ internal static class ListCounted
         Sort = "-at",
         OnlyDeclaredSortKeys = true,
         SortKeys = { ["at"] = row => row.At, ["title"] = row => row.Title },
-        ["title"] = new("当事人或者案由", 42),
+        ["title"] = new("当事人或案由", 42),
         ["kind"] = new("措施", 21),
         ["caseNumber"] = new("案件", 26) { EmptyText = "待立案" },
         ["area"] = new("区域", 23),

@@ -56,7 +56,7 @@ internal sealed partial class CurbFacts(MattersDb db, CurbGroundLaw law, CaseLaw
             CurbFact.EarlierLimit => Require(await WasLimited(caseFile, ct), "当事人在本案行为之前未被责令限制生产"),
             CurbFact.EarlierPenalties => await CheckEarlierPenalties(caseFile, rules, ct),
             CurbFact.StopDefied => Require(order is { Kind: CurbKind.Stop, DefiedOn: not null }, "没有后督察发现拒不停产或擅自恢复生产的记录"),
-            CurbFact.RelapseFound => Require(order?.State == CurbState.Relapsed, "没有停产整治解除后，跟踪检查发现又实施同一违法行为的记录"),
+            CurbFact.RelapseFound => Require(order?.State == CurbState.Relapsed, "无停产整治解除后经跟踪检查发现又实施同一违法行为的记录"),
             CurbFact.ClosingArticle => CheckClosingArticle(caseFile),
             _ => throw new ArgumentOutOfRangeException(nameof(fact)),
         };

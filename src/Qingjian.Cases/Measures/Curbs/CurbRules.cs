@@ -10,7 +10,7 @@ internal static class CurbRules
 
     public static readonly Rule<CaseWork> DecisionStands = new(
         "penalty-gone",
-        "所依据的处罚决定没有被撤销",
+        "所依据的处罚决定未被撤销",
         "行政强制法第四十一条",
         it => it.Case.Decision is null,
         "所依据的处罚决定已被撤销，不能继续执行。请局领导“终止”。"

@@ -12,7 +12,7 @@ internal sealed class EndCurb(CaseServices services, FileStore files) : SubProce
         long Version,
         [FormField("终止的情形", Optional = true, Hint = "决定书已送达时必选")] CurbEndGround? Ground,
         [FormField("理由", MaxLength = 2000)] string Reason,
-        [FormField("凭据", Optional = true, Hint = "注销登记、破产裁定、终止营业的核查记录，或者撤销的文书")] IReadOnlyList<string>? FileIds = null
+        [FormField("凭据", Optional = true, Hint = "注销登记、破产裁定、终止营业的核查记录，或撤销的文书")] IReadOnlyList<string>? FileIds = null
     ) : IRequest, IHasReason;
 
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
@@ -31,7 +31,7 @@ internal sealed class EndCurb(CaseServices services, FileStore files) : SubProce
             },
             new(
                 "no-proof",
-                "终止营业或者被撤销的，附有凭据",
+                "终止营业或被撤销的，附有凭据",
                 $"{CurbRules.Measures}第十八条",
                 it => it.Case.Decision is not null && DetermineGround(it.Case, it.Request) != CurbEndGround.Mistaken && it.Request.FileIds is null or [],
                 "终止须有凭据。请上传注销登记、破产裁定、终止营业的核查记录或撤销的文书。"

@@ -16,7 +16,7 @@ internal sealed class ExtendCurb(CaseServices services, CurbTrust trust) : SubPr
     protected override Rule<ProcedureWork<Curb>>[] Rules =>
         [
             new("no-term", "是限制生产", Article, it => it.Procedure.Kind == CurbKind.Stop, "停产整治至解除之日止，没有可延长的期限。") { Hides = true },
-            new("extended-once", "期限没有延长过", Article, it => it.Procedure.ExtendedOn is not null, "限制生产期限已经延长过一次，不得再次延长。"),
+            new("extended-once", "期限未延长过", Article, it => it.Procedure.ExtendedOn is not null, "限制生产期限已经延长过一次，不得再次延长。"),
             new("extension-late", "期限尚未届满", Article, it => it.Procedure.EndsOn < it.Today, "限制生产期限已经届满，不能延长。"),
             .. OnCase(CurbRules.DecisionStands, ResultChanges.NotHeld, trust.Confirmed),
         ];

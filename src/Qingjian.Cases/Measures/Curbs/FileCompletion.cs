@@ -10,7 +10,7 @@ internal sealed class FileCompletion(CaseServices services, FileStore files) : S
         [FormField("整改完成日期")] DateOnly DoneOn,
         [FormField("整改任务完成情况", MaxLength = 4000)] string Result,
         [FormField("用电量、用水量、主要产品产量与整改前的对比", MaxLength = 2000)] string Comparison,
-        [FormField("向社会公开的网址或者场所")] string PublishedAt,
+        [FormField("向社会公开的网址或场所")] string PublishedAt,
         long Version,
         [FormField("监测报告", Optional = true, Hint = "须附监测报告；决定自备案之日起解除")] IReadOnlyList<string>? FileIds = null,
         [FormField("收到日期", Optional = true, Hint = "仅执法人员登记书面材料时填写")] DateOnly? ReceivedOn = null
@@ -23,13 +23,13 @@ internal sealed class FileCompletion(CaseServices services, FileStore files) : S
             new("received-day", "收到日期在决定书送达之后，不晚于今天", "", it => it.Work.ResolveReceiptDay(it.Procedure, it.Request.ReceivedOn).Fault()),
             new(
                 "no-plan",
-                "整改方案已经备案并公开，或者其备案期限尚未届满",
+                "整改方案已经备案并公开，或其备案期限尚未届满",
                 $"{CurbRules.Measures}第十六条",
                 async it =>
                     it.Procedure.PlanOn is null
                     && (await it.Work.Clocks.FindRunning(it.Procedure.Id, Curb.PlanTerm, it.Work.Cancellation))?.DueOn
                         < it.Work.ResolveReceiptDay(it.Procedure, it.Request.ReceivedOn).Result(),
-                "整改方案逾期没有备案并公开，请先备案整改方案。"
+                "整改方案逾期未备案并公开，请先备案整改方案。"
             ),
             new(
                 "no-report",

@@ -8,7 +8,7 @@ internal sealed class FileCurbPlan(CaseServices services, FileStore files) : Sub
 {
     internal sealed record Request(
         [FormField("整改方案", MaxLength = 4000, Hint = "改正措施、工程进度、资金保障和责任人员")] string Plan,
-        [FormField("向社会公开的网址或者场所")] string PublishedAt,
+        [FormField("向社会公开的网址或场所")] string PublishedAt,
         long Version,
         [FormField("附件", Optional = true)] IReadOnlyList<string>? FileIds = null,
         [FormField("收到日期", Optional = true, Hint = "仅执法人员登记书面材料时填写")] DateOnly? ReceivedOn = null

@@ -23,7 +23,7 @@ internal sealed class FollowUpCurb(CaseServices services, FileStore files) : Sub
 
     protected override Rule<ProcedureRequest<Curb, Request>>[] RequestRules =>
         [
-            new("measure-time", "检查日期不早于解除之日", "", it => it.Request.On < it.Procedure.EndedOn, "检查日期应在解除之后、今天之前，请核对。")
+            new("measure-time", "检查日期不早于解除之日", "", it => it.Request.On < it.Procedure.EndedOn, "检查日期不得早于解除日期，不得晚于今天，请核对。")
             {
                 Field = "on",
             },

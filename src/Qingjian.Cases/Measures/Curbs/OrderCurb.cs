@@ -20,7 +20,7 @@ internal sealed partial class OrderCurb(CaseServices services, CurbGrounds groun
     /// <param name="Items">The ticked review items.</param>
     internal sealed record Request(
         [FormField("法定情形")] string GroundId,
-        [FormField("改正方式", MaxLength = 2000, Hint = "限制生产的写明限产的比例或者工序，写入决定书")] string Manner,
+        [FormField("改正方式", MaxLength = 2000, Hint = "限制生产的写明限产的比例或工序，写入决定书")] string Manner,
         long Version,
         [FormField(IHasApprovalItems.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
     ) : IHasApprovalItems;
@@ -50,13 +50,13 @@ internal sealed partial class OrderCurb(CaseServices services, CurbGrounds groun
             {
                 Field = "groundId",
             },
-            new("curb-not-decided", "处罚决定中有这一种处罚", Articles, it =>
+            new("curb-not-decided", "处罚决定中有该种处罚", Articles, it =>
                 DetermineKind(it.Work, it.Request) is var kind
                 && !it.Case.Decision!.Penalty.HasKind(kind == CurbKind.Limit ? PenaltyKinds.Limit : PenaltyKinds.Stop)
                     ? kind.InChinese() + UndecidedMessage
                     : null
             ),
-            new("curb-ordered", "还没有责令过", "", async it =>
+            new("curb-ordered", "尚未责令过", "", async it =>
                 DetermineKind(it.Work, it.Request) is var kind
                 && (await it.Work.SubProcedures()).OfType<Curb>().Any(other => other.Kind == kind && other.CarriesOutDecision())
                     ? $"本案已经责令{kind.InChinese()}。再次责令的，须另行告知并决定。"
@@ -94,9 +94,10 @@ internal sealed partial class OrderCurb(CaseServices services, CurbGrounds groun
     private static partial Regex FullStopPattern { get; }
 
     private static string? CheckManner(string manner, CurbKind kind) =>
-        CoercionPattern.Match(manner) is { Success: true } coercion ? $"{kind.InChinese()}不包括“{coercion.Value}”，本机关也无权这样强制。请从改正方式中删去。"
-        : AcceptancePattern.IsMatch(manner) ? "决定自整改完成情况备案之日起解除，不能以验收或者批准为恢复生产的条件。请从改正方式中删去。"
-        : kind == CurbKind.Limit && FullStopPattern.IsMatch(manner) ? "本案决定的是限制生产，不能责令全部停产。请写明限产的比例或者工序。"
+        CoercionPattern.Match(manner) is { Success: true } coercion
+            ? $"{kind.InChinese()}不包括“{coercion.Value}”，本机关也无权采取该强制方式。请从改正方式中删去。"
+        : AcceptancePattern.IsMatch(manner) ? "决定自整改完成情况备案之日起解除，不能以验收或批准为恢复生产的条件。请从改正方式中删去。"
+        : kind == CurbKind.Limit && FullStopPattern.IsMatch(manner) ? "本案决定的是限制生产，不能责令全部停产。请填写限产的比例或工序。"
         : null;
 
     [GeneratedRegex(

@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Measures.Curbs;
 internal sealed class RecordHalt(CaseServices services) : SubProcedureAction<Curb, RecordHalt.Request>(services)
 {
     internal sealed record Request(
-        [FormField("停止违法排污的日期", Hint = "自这一天起不再按日计罚", NotFuture = true, Code = "measure-time", From = ClockFact.Today)] DateOnly On,
+        [FormField("停止违法排污的日期", Hint = "自该日起不再按日计罚", NotFuture = true, Code = "measure-time", From = ClockFact.Today)] DateOnly On,
         [FormField("核查情况", MaxLength = 1000)] string Reason,
         long Version
     ) : IRequest, IHasReason;
@@ -23,7 +23,7 @@ internal sealed class RecordHalt(CaseServices services) : SubProcedureAction<Cur
                 "停止排污的日期不早于决定书送达之日",
                 "",
                 it => it.Request.On < BeijingTime.DayOf(it.Procedure.InEffectAt!.Value),
-                "停止排污的日期应在决定书送达之后、今天之前，请核对。"
+                "停止排污的日期不得早于决定书送达之日，不得晚于今天，请核对。"
             )
             {
                 Field = "on",

@@ -46,7 +46,7 @@ internal sealed class ReferForClosing(CaseServices services, MeasureLaw law, Cur
             {
                 Field = "groundId",
             },
-            new("ground-unreviewed", "案卷没有记载所选情形的，已有证据并经法制审核", Article, async it =>
+            new("ground-unreviewed", "案卷未记载所选情形的，已有证据并经法制审核", Article, async it =>
                 it.Procedure.ReviewedGround != it.Request.GroundId && await FindMissingFact(it) is { } missing
                     ? $"{missing.Sentence}。请将证据交法制审核人员，由其在本页“审核停业关闭的情形”后再报请。"
                     : null

@@ -13,7 +13,7 @@ internal sealed class ReviewClosingGround(CaseServices services, MeasureLaw law,
         [FormField("该情形成立", Optional = true)] bool Founded,
         [FormField("审核意见", MaxLength = 2000, Hint = "填写所依据的法律条款和事实")] string Reason,
         long Version,
-        [FormField("证据", Optional = true, Hint = "此前的处罚决定书，或者证明情节严重的材料")] IReadOnlyList<string>? FileIds = null
+        [FormField("证据", Optional = true, Hint = "此前的处罚决定书，或证明情节严重的材料")] IReadOnlyList<string>? FileIds = null
     ) : IRequest, IHasReason;
 
     protected override CaseRoleKind? Role => CaseRoleKind.LegalReviewer;

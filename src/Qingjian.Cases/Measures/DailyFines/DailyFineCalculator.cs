@@ -85,11 +85,11 @@ internal sealed class DailyFineCalculator(MattersDb db, SubProcedureStore proced
         if (decision.Penalty.FineFor(one.Number) is not { } perDay)
             return Refusal.Of(
                 "no-original-fine",
-                $"{decision.Number}没有写明{original.ViolationLabel(one.Number)}的罚款数额，无从按日计罚（按日连续处罚办法第十九条）。"
+                $"{decision.Number}未写明{original.ViolationLabel(one.Number)}的罚款数额，无从按日计罚（按日连续处罚办法第十九条）。"
             );
         var rounds = await LoadRounds(original, daily, stoppedOn, ct);
         if (rounds.TrueForAll(round => round.Days == 0))
-            return Refusal.Of("no-days", $"没有可以计罚的日子。{string.Join("；", rounds.Select(round => round.Working))}。");
+            return Refusal.Of("no-days", $"没有可计罚的日期。{string.Join("；", rounds.Select(round => round.Working))}。");
         List<DailyStretch> stretches =
         [
             .. rounds

@@ -5,14 +5,14 @@ namespace Qingjian.Cases.Measures.DailyFines;
 /// <summary>安排暗查 (按日办法 art 10): the planned day is shown to the two officers, and appears in nothing that the party can read.</summary>
 internal sealed class PlanReinspection(CaseServices services) : CaseAction<PlanReinspection.Request>(services)
 {
-    internal sealed record Request([FormField("暗查日期", Hint = "不通知当事人，企业账号看不到")] DateOnly On, long Version) : IRequest;
+    internal sealed record Request([FormField("暗查日期", Hint = "不通知当事人，企业账号不可见")] DateOnly On, long Version) : IRequest;
 
     protected override Rule<CaseWork>[] Rules =>
         [
             .. CaseRules.Officers,
             new(
                 "order-not-served",
-                "责令改正决定书已经送达，还没有复查",
+                "责令改正决定书已经送达，尚未复查",
                 "按日连续处罚办法第十条",
                 it => it.Case.Rectification is not { ServedOn: not null, ReinspectedOn: null },
                 "复查在责令改正决定书送达之后进行，请先责令改正并登记送达。"

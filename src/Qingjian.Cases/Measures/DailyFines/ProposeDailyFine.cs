@@ -30,7 +30,7 @@ internal sealed partial class ProposeDailyFine(CaseServices services, DailyFineC
         public bool SameAct { get; init; }
 
         /// <summary>Required where only a measurement proves the violation, and the file has none of the re-inspection.</summary>
-        [FormField("复查时的监测报告或者自动监测数据", Optional = true, Hint = "超标排放的，须有每次复查仍然超标的监测结果；已登记为复查证据的不必上传")]
+        [FormField("复查时的监测报告或自动监测数据", Optional = true, Hint = "超标排放的，须有每次复查仍然超标的监测结果；已登记为复查证据的不必上传")]
         public IReadOnlyList<string>? FileIds { get; init; }
     }
 
@@ -49,7 +49,7 @@ internal sealed partial class ProposeDailyFine(CaseServices services, DailyFineC
                 "原处罚决定是在本系统作出的",
                 "",
                 it => it.Case.DecidedElsewhere(),
-                "原处罚决定书不在本系统，不能在这里据以按日连续处罚。请在原渠道办理，再导入它的决定。"
+                "原处罚决定书不在本系统，不能在此处据以按日连续处罚。请在原渠道办理，再导入其决定。"
             ),
             .. CaseRules.Officers,
             new("daily-unfounded", "违法排污已经受到罚款处罚，责令改正后按期复查，发现拒不改正", "按日连续处罚办法第五条、第十条", async it =>
@@ -71,7 +71,7 @@ internal sealed partial class ProposeDailyFine(CaseServices services, DailyFineC
             },
             new(
                 "no-daily-fine",
-                "自填依据的违法行为属于违法排放、倾倒、处置，或者地方性法规规定可以按日连续处罚",
+                "自填依据的违法行为属于违法排放、倾倒、处置，或地方性法规规定可以按日连续处罚",
                 "按日连续处罚办法第五条、生态环境法典第一千零六十条",
                 it => NeedsLocalArticle(it.Case, it.Request) && ReadLocalArticle(it.Request) is null,
                 "该行为不属于违法排放、倾倒、处置，不能按日连续处罚。如地方性法规另有规定，请填写条例的名称和条款。"
@@ -81,7 +81,7 @@ internal sealed partial class ProposeDailyFine(CaseServices services, DailyFineC
             },
             new("daily-unmeasured", "以仍然超标为由的，有复查时的监测结果", "按日连续处罚办法第八条、第十三条", async it =>
                 it.Request.FileIds is null or [] && await FindUnmeasuredRound(it.Work, it.Request) is { } round
-                    ? $"案卷中没有{BeijingTime.InChinese(round.FoundOn)}复查时的监测结果，不能认定仍然超标排放。请上传监测报告或者自动监测数据。"
+                    ? $"案卷中没有{BeijingTime.InChinese(round.FoundOn)}复查时的监测结果，不能认定仍然超标排放。请上传监测报告或自动监测数据。"
                     : null
             )
             {
@@ -102,7 +102,7 @@ internal sealed partial class ProposeDailyFine(CaseServices services, DailyFineC
                 "拒不改正的是已被责令立即停止的违法行为",
                 "按日连续处罚办法第八条、第十三条",
                 it => !it.Request.SameAct,
-                "只有已被责令立即停止的违法行为仍在继续，才能按日连续处罚。其他污染物、其他排放口超标的，请另行立案；决定给的期限未满的，请期满后再复查。"
+                "只有已被责令立即停止的违法行为仍在继续，才能按日连续处罚。其他污染物、其他排放口超标的，请另行立案；决定规定的期限未满的，请期满后再复查。"
             )
             {
                 Field = "sameAct",

@@ -9,7 +9,7 @@ internal sealed class RecountDailyFine(CaseServices services, DailyFineCalculato
     internal sealed record Request(
         [FormField("理由", MaxLength = 1000, Hint = "按原案现有的各轮复查和原罚款数额重新计算")] string Reason,
         long Version,
-        [FormField("查实已停止违法排污的日期", Optional = true, Hint = "自这一天起不计罚", NotFuture = true, Code = "measure-time")] DateOnly? StoppedOn = null
+        [FormField("查实已停止违法排污的日期", Optional = true, Hint = "自该日起不计罚", NotFuture = true, Code = "measure-time")] DateOnly? StoppedOn = null
     ) : IRequest, IHasReason;
 
     protected override Rule<CaseWork>[] Rules =>
@@ -25,7 +25,7 @@ internal sealed class RecountDailyFine(CaseServices services, DailyFineCalculato
                 "停止排污的日期在责令改正决定书送达之后",
                 "",
                 it => it.Request.StoppedOn < it.Case.Daily!.Stretches[0].ServedOn,
-                "停止排污的日期应在责令改正决定书送达之后、今天之前，请核对。"
+                "停止排污的日期不得早于责令改正决定书送达之日，不得晚于今天，请核对。"
             )
             {
                 Field = "stoppedOn",

@@ -18,7 +18,7 @@ internal sealed class ReportCorrection(CaseServices services, FileStore files) :
             .. CurbRules.PartyOrOfficers,
             new(
                 "order-not-served",
-                "责令改正决定书已经送达，还没有复查",
+                "责令改正决定书已经送达，尚未复查",
                 "按日连续处罚办法第十一条",
                 it => it.Case.Rectification is not { ServedOn: not null, ReinspectedOn: null },
                 "改正情况在责令改正决定书送达之后、复查之前报告。"

@@ -14,7 +14,7 @@ internal sealed class DisposeOfEvidence(CaseServices services, FileStore files) 
         [FormField("处理方式")] PreservationDisposal Disposal,
         [FormField("处理情况", MaxLength = 1000, Hint = "写入通知书；送交鉴定的写明鉴定机构")] string Reason,
         long Version,
-        [FormField("保全的材料或者鉴定委托书", Optional = true, Hint = "上传后列入本案证据")] IReadOnlyList<string>? FileIds = null
+        [FormField("保全的材料或鉴定委托书", Optional = true, Hint = "上传后列入本案证据")] IReadOnlyList<string>? FileIds = null
     ) : IRequest, IHasReason;
 
     private static readonly Rule<Preservation> IsApproved = new(
@@ -48,10 +48,10 @@ internal sealed class DisposeOfEvidence(CaseServices services, FileStore files) 
             },
             new(
                 "not-secured",
-                "采取保全措施或者送交鉴定的，有保全的材料或者鉴定委托书",
+                "采取保全措施或送交鉴定的，有保全的材料或鉴定委托书",
                 Article,
                 it => it.Request is { Disposal: PreservationDisposal.Secured or PreservationDisposal.Appraised, FileIds: null or [] },
-                "采取保全措施或者送交鉴定须有凭据。请上传保全的材料或者鉴定委托书。"
+                "采取保全措施或送交鉴定须有凭据。请上传保全的材料或鉴定委托书。"
             )
             {
                 Field = "fileIds",

@@ -14,8 +14,8 @@ internal sealed class KeepEvidence(CaseServices services) : SubProcedureAction<P
         [FormField("签名情况")] PartyPresence Presence,
         long Version,
         [FormField("到场的当事人", Optional = true, MaxLength = 50, From = PartyFact.Attendee)] string? Attendee = null,
-        [FormField("见证人", Optional = true, MaxLength = 50, Hint = "当事人不到场或者拒绝签名的必填")] string? Witness = null,
-        [FormField("紧急情况及负责人同意情况", Optional = true, MaxLength = 500, Hint = "批准以前实施的必填：哪位负责人、何时、以何种即时通讯方式同意")]
+        [FormField("见证人", Optional = true, MaxLength = 50, Hint = "当事人不到场或拒绝签名时必填")] string? Witness = null,
+        [FormField("紧急情况及负责人同意情况", Optional = true, MaxLength = 500, Hint = "批准以前实施时必填：同意的负责人、时间和所用的即时通讯方式")]
             string? Urgency = null
     ) : IRequest
     {
@@ -38,10 +38,10 @@ internal sealed class KeepEvidence(CaseServices services) : SubProcedureAction<P
                 .Select(rule => rule.For<ProcedureRequest<Preservation, Request>>(it => (it.Request.ToSite(), it.Work))),
             new(
                 "not-approved",
-                "事先经负责人批准，或者写明紧急情况和负责人同意的情况",
+                "事先经负责人批准，或写明紧急情况和负责人同意的情况",
                 PreservationRules.Article,
                 it => OnSite.IsBeforeApproval(it.Request.At, it.Procedure.ApprovedAt) && string.IsNullOrWhiteSpace(it.Request.Urgency),
-                "先行登记保存须经负责人批准。情况紧急的，请写明负责人以即时通讯方式同意的情况。"
+                "先行登记保存须经负责人批准。如情况紧急，请填写负责人以即时通讯方式同意的情况。"
             )
             {
                 Field = "urgency",

@@ -100,7 +100,7 @@ internal sealed class Preservation : Measure, IStateful<PreservationState>, IHol
     public static Refusal LapsedRefusal =>
         Refusal.Of(
             "preservation-lapsed",
-            "超过期限未作出处理决定，先行登记保存措施已自动解除（生态环境行政处罚办法第三十三条），不能再办理。仍需取证的，请另行提请。"
+            "超过期限未作出处理决定，先行登记保存措施已自动解除（生态环境行政处罚办法第三十三条），不能再办理。如仍需取证，请另行提请。"
         );
 
     private IEnumerable<InboxEntry> InboxEntries() =>

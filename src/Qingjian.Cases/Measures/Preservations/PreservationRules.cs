@@ -18,7 +18,7 @@ internal static class PreservationRules
         "行政处罚法第五十六条",
         async it =>
             RepeatedMeasure.FindRepeated(it.Work.Case, it.Things, await ListEarlierHolds(it.Work)) is { } hold
-                ? $"“{hold.Thing.Name}”已由{hold.Number}登记保存，不得再次登记保存以变相延长期限。请复制、拍照取证，或者依法提请查封扣押；是另一件的，请在型号、特征中写明区别。"
+                ? $"“{hold.Thing.Name}”已由{hold.Number}登记保存，不得再次登记保存以变相延长期限。请复制、拍照取证，或依法提请查封扣押；如为另一件物品，请在型号、特征中写明区别。"
                 : null
     );
 

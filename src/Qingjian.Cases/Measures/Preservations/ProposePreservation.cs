@@ -6,12 +6,12 @@ namespace Qingjian.Cases.Measures.Preservations;
 internal sealed class ProposePreservation(CaseServices services) : CaseAction<ProposePreservation.Request>(services)
 {
     internal sealed record Request(
-        [FormField<Preservation>(Hint = "证据为什么可能灭失，或者以后难以取得")] string Reason,
+        [FormField<Preservation>(Hint = "证据可能灭失或以后难以取得的理由")] string Reason,
         [FormField("证据清单", Optional = true, From = MeasureFact.FirstThing)] IReadOnlyList<HeldThing> Things,
         long Version
     ) : IRequest, IHasReason
     {
-        [FormField("清单所列都是可能灭失或者以后难以取得的证据，不含生产经营场所", Optional = true)]
+        [FormField("清单所列都是可能灭失或以后难以取得的证据，不含生产经营场所", Optional = true)]
         public bool OnlyEvidence { get; init; }
     }
 
@@ -25,7 +25,7 @@ internal sealed class ProposePreservation(CaseServices services) : CaseAction<Pr
                 "登记保存的是证据，不是场所",
                 "行政处罚法第五十六条",
                 it => !it.Request.OnlyEvidence || ValidateThings(it.Request).Result().Exists(thing => thing.Sort == "场所"),
-                "先行登记保存只用于可能灭失或者以后难以取得的证据，不能用来封存场所或者停止生产。请核实后确认；需要制止排污的，请“提请查封扣押”。"
+                "先行登记保存只用于可能灭失或以后难以取得的证据，不能用来封存场所或停止生产。请核实后确认；如需制止排污，请“提请查封扣押”。"
             )
             {
                 Field = "onlyEvidence",

@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Measures.Seizures;
 [Issues(PaperCode.SeizureClaimNotice)]
 internal sealed class AnnounceClaim(CaseServices services) : SubProcedureAction<Seizure, AnnounceClaim.Request>(services)
 {
-    internal sealed record Request([FormField("无法通知的情况", MaxLength = 500)] string Reason, [FormField("公告的场所或者媒体")] string Medium, long Version)
+    internal sealed record Request([FormField("无法通知的情况", MaxLength = 500)] string Reason, [FormField("公告的场所或媒体")] string Medium, long Version)
         : IRequest,
             IHasReason;
 

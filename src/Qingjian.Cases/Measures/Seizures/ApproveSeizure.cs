@@ -14,7 +14,7 @@ internal sealed class ApproveSeizure(CaseServices services, SeizureLaw law, File
         [
             .. OnCase(ReleaseCall.CaseStands, SeizureRules.StillNeeded),
             SeizureRules.NotOverdue,
-            new("seized-already", "没有被本机关查封、扣押", "行政强制法第二十三条", async it =>
+            new("seized-already", "未被本机关查封、扣押", "行政强制法第二十三条", async it =>
                 it.Procedure.InEffectAt is null ? await SecondSeizure.CheckHeldOrApproved(it.Work, it.Procedure.Things) : null
             ),
             SecondSeizure.NotRepeated.For<ProcedureWork<Seizure>>(it => (it.Work, it.Procedure.Things)).When(it => it.Procedure.InEffectAt is null),
@@ -23,10 +23,10 @@ internal sealed class ApproveSeizure(CaseServices services, SeizureLaw law, File
             SeizureRules.NotRejected,
             new(
                 "not-deliberated",
-                "案情重大或者社会影响较大的，已经集体审议",
+                "案情重大或社会影响较大的，已经集体审议",
                 "查封扣押办法第十条",
                 it => it.Procedure is { Major: true, Deliberation: null },
-                "本案案情重大或者社会影响较大，查封、扣押须经集体审议决定。请先“登记集体审议”。"
+                "本案案情重大或社会影响较大，查封、扣押须经集体审议决定。请先“登记集体审议”。"
             ),
         ];
 

@@ -22,18 +22,18 @@ internal sealed class DisposeOfSeized(CaseServices services) : SubProcedureActio
         [
             new(
                 "not-disposed",
-                "有没收、销毁或者拍卖的决定",
+                "有没收、销毁或拍卖的决定",
                 Article,
                 async it => FindConfiscatedGoods(it) is null && (await it.Work.ListSteps(DisposingSteps.Keys)).Count == 0,
-                "本案没有在查封、扣押期限内作出并已送达的没收、销毁或者拍卖的决定，应当解除并退还。"
+                "本案没有在查封、扣押期限内作出并已送达的没收、销毁或拍卖的决定，应当解除并退还。"
             )
             {
                 Hides = true,
             },
             .. OnCase(CaseRules.Officers),
-            new("not-disposed", "仍在查扣的对象都已被没收、销毁或者拍卖", Article, async it =>
+            new("not-disposed", "仍在查扣的对象都已被没收、销毁或拍卖", Article, async it =>
                 (await ListUndisposed(it.Procedure, it.Work)).Find(thing => !thing.IsNamedIn(FindConfiscatedGoods(it) ?? "")) is { } other
-                    ? $"已经送达的没收、销毁或者拍卖的决定中没有“{other.Name}”。请先送达决定书，或者由负责人解除该对象。"
+                    ? $"已经送达的没收、销毁或拍卖的决定中没有“{other.Name}”。请先送达决定书，或由负责人解除该对象。"
                     : null
             ),
             new(

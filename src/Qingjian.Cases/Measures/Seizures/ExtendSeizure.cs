@@ -16,7 +16,7 @@ internal sealed class ExtendSeizure(CaseServices services, MeasureLaw law, Seizu
         [
             new(
                 "extended-once",
-                "期限没有延长过",
+                "期限未延长过",
                 "行政强制法第二十五条、查封扣押办法第十五条",
                 it => it.Procedure.ExtendedOn is not null,
                 "查封、扣押期限已经延长过一次，不得再次延长。请在期满前解除。"
@@ -25,7 +25,7 @@ internal sealed class ExtendSeizure(CaseServices services, MeasureLaw law, Seizu
             SeizureRules.BuildUncorrectedRule(facts),
             new("case-decided", "尚未作出处理决定，违法行为尚未改正", "行政强制法第二十七条、第二十八条", it =>
                 ReleaseCall.Find(it.Case, it.Case.State, it.Procedure.BegunAt) is { } call && it.Procedure.ReleaseCall is not { Answered: true }
-                    ? $"{call.Why}，不再需要查封、扣押的应当解除。确有必要继续的，请承办人核查后报请，由负责人先决定“维持”。"
+                    ? $"{call.Why}，不再需要查封、扣押的应当解除。如确有必要继续，请承办人核查后报请，由负责人先决定“维持”。"
                     : null
             ),
         ];

@@ -20,7 +20,7 @@ internal sealed class HandBack(CaseServices services) : SubProcedureAction<Seizu
 
     public static readonly Rule<ProcedureRequest<Seizure, Request>> ToParty = new(
         "receiver-unlawful",
-        "领取人是当事人，或者依法可以代表当事人的人",
+        "领取人是当事人，或依法可以代表当事人的人",
         "行政强制法第二十八条",
         it => Receivers.CheckStandIn(it.Work, new(it.Request.Receiver, it.Request.ReceiverRelation, it.Request.On))
     )
@@ -28,17 +28,17 @@ internal sealed class HandBack(CaseServices services) : SubProcedureAction<Seizu
         Field = "receiverRelation",
     };
 
-    public static Refusal InvalidDayRefusal => Refusal.OfField("measure-time", "on", "领回日期应在解除之后、今天之前，请核对。");
+    public static Refusal InvalidDayRefusal => Refusal.OfField("measure-time", "on", "领回日期不得早于解除日期，不得晚于今天，请核对。");
 
     protected override Rule<ProcedureWork<Seizure>>[] Rules =>
         [
             .. OnCase(CaseRules.Officers),
             new(
                 "already-sold",
-                "逾期未领的扣押物没有全部拍卖、变卖",
+                "逾期未领的扣押物未全部拍卖、变卖",
                 "查封扣押办法第二十一条",
                 async it => it.Procedure.State == SeizureState.Unclaimed && (await DisposeOfSeized.ListUndisposed(it.Procedure, it.Work)).Count == 0,
-                "扣押物已经拍卖或者变卖，不能登记领回。请“登记没收或处置”。"
+                "扣押物已经拍卖或变卖，不能登记领回。请“登记没收或处置”。"
             ),
         ];
 

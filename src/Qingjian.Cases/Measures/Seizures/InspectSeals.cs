@@ -8,7 +8,7 @@ internal sealed class InspectSeals(CaseServices services, FileStore files, Seizu
 {
     internal sealed record Request(
         [FormField("检视日期", NotFuture = true, Code = "measure-time", From = ClockFact.Today)] DateOnly On,
-        [FormField("封存情况", MaxLength = 1000, Hint = "封条损毁或者设施被启用的，请改用“封条损毁报公安”")] string Reason,
+        [FormField("封存情况", MaxLength = 1000, Hint = "如封条损毁或设施被启用，请改用“封条损毁报公安”")] string Reason,
         long Version,
         [FormField("照片、录像", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest, IHasReason;

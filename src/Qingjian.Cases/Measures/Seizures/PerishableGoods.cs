@@ -18,7 +18,7 @@ internal static partial class PerishableGoods
         // A name may be part of a longer one, as 反应釜 is of 反应釜残液.
         var named = held.Where(thing => thing.IsNamedIn(sold.Words)).ToList();
         return named.Find(thing => IsDurable(thing) && !named.Exists(other => !IsDurable(other) && thing.IsNamedIn(other.Name))) is { } durable
-            ? $"“{durable.Name}”在清单中是{durable.Sort}，不是鲜活物品或者其他不易保管的财物，不能变卖。本机关不便保管的，请“委托第三人保管”。"
+            ? $"“{durable.Name}”在清单中是{durable.Sort}，不是鲜活物品或其他不易保管的财物，不能变卖。如本机关不便保管，请“委托第三人保管”。"
             : null;
     }
 

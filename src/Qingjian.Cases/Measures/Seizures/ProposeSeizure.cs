@@ -16,18 +16,18 @@ internal sealed class ProposeSeizure(CaseServices services, MeasureLaw law, Seiz
         [FormField("法定情形", Optional = true)] string GroundId,
         [FormField<Seizure>(Hint = "符合该情形的事实，写入决定书", From = CaseFact.AllFacts)] string Reason,
         [FormField("清单", Optional = true, From = MeasureFact.FirstThing)] IReadOnlyList<HeldThing> Things,
-        [FormField("清单所列都与违法行为有关", Optional = true)] bool Related,
-        [FormField("已核实，都没有被其他国家机关查封", Optional = true)] bool NotSeizedElsewhere,
+        [FormField("清单所列均与违法行为有关", Optional = true)] bool Related,
+        [FormField("已核实，均未被其他国家机关查封", Optional = true)] bool NotSeizedElsewhere,
         long Version
     ) : IRequest, IHasReason
     {
         [FormField("已核实，清单中没有公民个人及其所扶养家属的生活必需品", Optional = true)]
         public bool NoNecessities { get; init; }
 
-        [FormField("案情重大或者社会影响较大（须集体审议）", Optional = true)]
+        [FormField("案情重大或社会影响较大（须集体审议）", Optional = true)]
         public bool Major { get; init; }
 
-        [FormField("证明该情形的证据", Optional = true, Hint = "案由本身不属于所选情形时，须选择证据或者上传材料，并经法制审核")]
+        [FormField("证明该情形的证据", Optional = true, Hint = "案由本身不属于所选情形时，须选择证据或上传材料，并经法制审核")]
         public IReadOnlyList<string>? EvidenceIds { get; init; }
 
         [FormField("证明该情形的其他材料", Optional = true)]
@@ -75,7 +75,7 @@ internal sealed class ProposeSeizure(CaseServices services, MeasureLaw law, Seiz
                 "案由本身不属于所选情形的，指明证明该情形的证据",
                 "查封扣押办法第九条",
                 it => IsFileSilent(it.Work, it.Request) && !it.Request.GivesProof(),
-                "本案的案由本身不属于所选情形。请选择或者上传证明该情形的证据，提请后由法制审核人员审核。"
+                "本案的案由本身不属于所选情形。请选择或上传证明该情形的证据，提请后由法制审核人员审核。"
             )
             {
                 Field = "evidenceIds",
@@ -85,7 +85,7 @@ internal sealed class ProposeSeizure(CaseServices services, MeasureLaw law, Seiz
                 "调查中止期间查封、扣押的，有仍须立即实施的证明",
                 "行政强制法第二十七条",
                 it => it.Case.State == CaseState.Suspended && it.Request.FileIds is not [_, ..],
-                "本案调查已经中止，而查封、扣押后应当及时查清事实。请先“恢复调查”；确须立即实施的，请上传证明材料，提请后由法制审核人员审核。"
+                "本案调查已经中止，而查封、扣押后应当及时查清事实。请先“恢复调查”；如确须立即实施，请上传证明材料，提请后由法制审核人员审核。"
             )
             {
                 Field = "fileIds",
@@ -95,12 +95,12 @@ internal sealed class ProposeSeizure(CaseServices services, MeasureLaw law, Seiz
                 "所选的证据在案卷中，能够证明违法行为",
                 "",
                 async it => (await ListNamedEvidence(it.Work, it.Request)).Count < (it.Request.EvidenceIds ?? []).Distinct().Count(),
-                "所选的证据不在案卷中、已被排除，或者只是举报、许可证等背景材料。请重新选择。"
+                "所选的证据不在案卷中、已被排除，或只是举报、许可证等背景材料。请重新选择。"
             )
             {
                 Field = "evidenceIds",
             },
-            new("no-things", "列明查封、扣押的场所、设施或者财物", "行政强制法第二十四条", it => ValidateThings(it.Request).Fault()),
+            new("no-things", "列明查封、扣押的场所、设施或财物", "行政强制法第二十四条", it => ValidateThings(it.Request).Fault()),
             new("not-seizable", "属于依法可以查封、扣押的类别", "", it =>
                 law.On(it.Today) is var rules
                 && ValidateThings(it.Request).Result().Find(thing => thing.Sort is null || !rules.SeizableSorts.Contains(thing.Sort)) is { } unseizable
@@ -112,7 +112,7 @@ internal sealed class ProposeSeizure(CaseServices services, MeasureLaw law, Seiz
             },
             new("not-seizable", "场所和固定设施只查封，不扣押", "行政强制法第九条、查封扣押办法第五条", it =>
                 it.Request.Kind == SeizureKind.Impounding && ValidateThings(it.Request).Result().Find(thing => thing.IsPremises()) is { } place
-                    ? $"“{place.Name}”是{place.Sort}，只能就地查封，不能扣押。请改选查封，或者从清单中删除后另行提请。"
+                    ? $"“{place.Name}”是{place.Sort}，只能就地查封，不能扣押。请改选查封，或从清单中删除后另行提请。"
                     : null
             )
             {
@@ -120,7 +120,7 @@ internal sealed class ProposeSeizure(CaseServices services, MeasureLaw law, Seiz
             },
             new("not-seizable", "清单中没有证照、印章和钱款", "查封扣押办法第五条", it =>
                 FindNamed(it.Request, facts.On(it.Today).UnseizableWords) is { } thing
-                    ? $"“{thing.Name}”不是造成污染的场所、设施或者财物，不得查封、扣押。请从清单中删除；需要作为证据的，请复制或者拍照。"
+                    ? $"“{thing.Name}”不是造成污染的场所、设施或财物，不得查封、扣押。请从清单中删除；如需作为证据，请复制或拍照。"
                     : null
             )
             {
@@ -131,7 +131,7 @@ internal sealed class ProposeSeizure(CaseServices services, MeasureLaw law, Seiz
                 "与违法行为有关",
                 "行政强制法第二十三条",
                 it => !it.Request.Related,
-                "不得查封、扣押与违法行为无关的场所、设施或者财物，请核实后确认。"
+                "不得查封、扣押与违法行为无关的场所、设施或财物，请核实后确认。"
             )
             {
                 Field = "related",
@@ -156,7 +156,7 @@ internal sealed class ProposeSeizure(CaseServices services, MeasureLaw law, Seiz
             },
             new(
                 "seized-already",
-                "没有被其他国家机关查封",
+                "未被其他国家机关查封",
                 "行政强制法第二十三条",
                 it => !it.Request.NotSeizedElsewhere,
                 "已被其他国家机关依法查封的，不得重复查封，请核实后确认。"
@@ -164,7 +164,7 @@ internal sealed class ProposeSeizure(CaseServices services, MeasureLaw law, Seiz
             {
                 Field = "notSeizedElsewhere",
             },
-            new("seized-already", "没有被本机关查封、扣押", "行政强制法第二十三条", it =>
+            new("seized-already", "未被本机关查封、扣押", "行政强制法第二十三条", it =>
                 SecondSeizure.CheckHeldOrApproved(it.Work, ValidateThings(it.Request).Result())
             ),
             SecondSeizure.NotRepeated.For<CaseRequest<Request>>(it => (it.Work, ValidateThings(it.Request).Result())) with

@@ -31,7 +31,7 @@ internal sealed class RefuseSeizure(CaseServices services, MeasureLaw law) : Sub
         [
             new(
                 "seizure-required",
-                "应当实施的情形，有可以不予实施的法定情形，或者所报情形不成立",
+                "应当实施的情形，有可以不予实施的法定情形，或所报情形不成立",
                 "查封扣押办法第四条、第六条",
                 async it =>
                     law.On(it.Today).Find(GroundFor.Exemption, it.Request.ExemptionId) is null
@@ -39,7 +39,7 @@ internal sealed class RefuseSeizure(CaseServices services, MeasureLaw law) : Sub
                         it.Request.ExemptionId is not null
                         || (it.Procedure.Required && !it.Request.Unfounded && await DescribeObstacle(it.Procedure, it.Work) is null)
                     ),
-                "本情形应当实施查封、扣押（查封扣押办法第四条）；属于第六条所列情形的才可以不予实施，请选择，或者确认所报情形不成立。"
+                "本情形应当实施查封、扣押（查封扣押办法第四条）；属于第六条所列情形的才可以不予实施，请选择，或确认所报情形不成立。"
             )
             {
                 Field = "exemptionId",

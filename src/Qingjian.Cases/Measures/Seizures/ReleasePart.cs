@@ -73,7 +73,7 @@ internal sealed class ReleasePart(CaseServices services) : SubProcedureAction<Se
                     left.Add(rest);
             }
             else
-                return Refusal.OfField("part-amount", "parts", $"“{thing.Name}”现有{thing.Quantity}，不能解除所填的数量。请核对，或者整项解除。");
+                return Refusal.OfField("part-amount", "parts", $"“{thing.Name}”现有{thing.Quantity}，不能解除所填的数量。请核对，或整项解除。");
         if (left.Count == 0)
             return Refusal.OfField("release-all", "parts", "所选的是仍在查扣的全部对象（行政强制法第二十八条），请改用“解除”。");
         return (freed, left);

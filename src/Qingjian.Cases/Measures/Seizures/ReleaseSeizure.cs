@@ -52,7 +52,7 @@ internal sealed class ReleaseSeizure(CaseServices services) : SubProcedureAction
                 ReleaseGround.Decided when it.Work.Case.Decision is null && ReleaseCall.FindBinding(it.Work.Case, it.Work.Case.State) is null =>
                     "本案尚未作出处理决定。请改选解除情形。",
                 ReleaseGround.NoViolation when it.Work.Case.Decision is { NoPenalty: false } =>
-                    "本案的处罚决定认定了违法行为。请改选解除情形，或者先撤销处罚决定。",
+                    "本案的处罚决定认定了违法行为。请改选解除情形，或先撤销处罚决定。",
                 _ => null,
             }
     )

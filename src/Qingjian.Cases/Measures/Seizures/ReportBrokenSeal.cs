@@ -10,7 +10,7 @@ internal sealed class ReportBrokenSeal(CaseServices services, FileStore files) :
 {
     internal sealed record Request(
         [FormField("发现日期", NotFuture = true, Code = "measure-time", From = ClockFact.Today)] DateOnly On,
-        [FormField("发现的情况", MaxLength = 2000, Hint = "损毁封条、变更查封状态，或者隐藏、转移、变卖、启用")] string Reason,
+        [FormField("发现的情况", MaxLength = 2000, Hint = "损毁封条、变更查封状态，或隐藏、转移、变卖、启用")] string Reason,
         [FormField("公安机关", Picker = Picker.Police, From = AuthorityFact.Police)] string Police,
         long Version,
         [FormField("照片、录像", Optional = true)] IReadOnlyList<string>? FileIds = null

@@ -26,7 +26,7 @@ internal sealed class ReviewSeizure(CaseServices services, SeizureLaw law) : Sub
                 "所报情形须经法制审核，且尚未审核",
                 "",
                 it => it.Procedure.Review is not null || !IsOwed(it, law),
-                "该查封、扣押无需法制审核，或者已经审核。"
+                "该查封、扣押无需法制审核，或已经审核。"
             )
             {
                 Hides = true,
@@ -41,10 +41,10 @@ internal sealed class ReviewSeizure(CaseServices services, SeizureLaw law) : Sub
     public static Rule<ProcedureWork<Seizure>> RequireReview(SeizureLaw law) =>
         new(
             "ground-unreviewed",
-            "案由本身不属于所选情形，或者在调查中止期间提请的，已经法制审核",
+            "案由本身不属于所选情形，或在调查中止期间提请的，已经法制审核",
             "行政强制法第十六条",
             it => it.Procedure.Review is null && IsOwed(it, law),
-            "本案的案由本身不属于所选情形，或者调查已经中止，须先经法制审核。请法制审核人员在本页审核。"
+            "本案的案由本身不属于所选情形，或调查已经中止，须先经法制审核。请法制审核人员在本页审核。"
         );
 
     // Whether the file was silent on the ground when the seizure was proposed, or is silent now.

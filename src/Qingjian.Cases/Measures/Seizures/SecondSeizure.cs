@@ -11,7 +11,7 @@ internal static class SecondSeizure
         "行政强制法第二十五条",
         async it =>
             RepeatedMeasure.FindRepeated(it.Work.Case, it.Things, await ListEarlierHolds(it.Work)) is { } hold
-                ? $"“{hold.Thing.Name}”已由{hold.Number}查封、扣押过，不得因同一违法行为再次实施以变相延长期限。解除以后又有违法行为的，请先“增列违法行为”或者另行立案；是另一件的，请在型号中写明区别。"
+                ? $"“{hold.Thing.Name}”已由{hold.Number}查封、扣押过，不得因同一违法行为再次实施以变相延长期限。如解除以后又有违法行为，请先“增列违法行为”或另行立案；如为另一件物品，请在型号中写明区别。"
                 : null
     );
 
@@ -47,7 +47,7 @@ internal static class SecondSeizure
                     "seized-already",
                     "things",
                     $"“{duplicate.Name}”已{(other.InEffectAt is null ? "另经批准" : $"由{other.Number}")}{other.Word}，不得重复查封（行政强制法第二十三条）。"
-                        + "是另一件的，请在名称或者型号中写明区别。"
+                        + "如为另一件物品，请在名称或型号中写明区别。"
                 );
         return null;
     }

@@ -32,18 +32,18 @@ internal sealed class Seize(CaseServices services, MeasureLaw law, SeizureLaw fa
         [FormField("违法排污已因此停止（自当日起不再按日计罚）", Optional = true)] bool HaltsDischarge,
         long Version,
         [FormField("到场的当事人", Optional = true, From = PartyFact.Attendee)] string? Attendee = null,
-        [FormField("见证人", Optional = true, Hint = "当事人不到场或者拒绝签名的必填")] string? Witness = null,
+        [FormField("见证人", Optional = true, Hint = "当事人不到场或拒绝签名时必填")] string? Witness = null,
         [FormField("当事人的陈述申辩", MaxLength = MaxTextLength, Optional = true)] string? Statement = null,
-        [FormField("紧急情况", MaxLength = MaxTextLength, Optional = true, Hint = "批准以前就已实施的才填")] string? Urgency = null
+        [FormField("紧急情况", MaxLength = MaxTextLength, Optional = true, Hint = "批准以前就已实施时填写")] string? Urgency = null
     ) : IRequest
     {
         [FormField(OnSite.BothOfficersLabel, Optional = true)]
         public bool BothOfficers { get; init; }
 
-        [FormField("已听取意见，当事人没有提出陈述申辩", Optional = true)]
+        [FormField("已听取意见，当事人未提出陈述申辩", Optional = true)]
         public bool NoStatement { get; init; }
 
-        [FormField("已经通知当事人到场，或者经查找无法通知", Optional = true)]
+        [FormField("已经通知当事人到场，或经查找无法通知", Optional = true)]
         public bool Summoned { get; init; }
 
         [FormField("通知当事人到场的情况", MaxLength = 500, Optional = true, Hint = "何时、以何种方式通知了何人；无法通知的，填写原因")]
@@ -74,10 +74,10 @@ internal sealed class Seize(CaseServices services, MeasureLaw law, SeizureLaw fa
             OnSite.TimeIsPossible.For<ProcedureRequest<Seizure, Request>>(it => (it.Request.At, it.Work)),
             new(
                 "measure-time",
-                "结束时间在开始时间之后，不晚于现在",
+                "结束时间在开始时间之后，不晚于当前时间",
                 "",
                 it => it.Request.Until < it.Request.At || it.Request.Until > it.Work.Now,
-                "结束时间应在开始时间之后、现在之前，请核对。"
+                "结束时间不得早于开始时间，且不得晚于当前时间，请核对。"
             )
             {
                 Field = "until",
@@ -87,14 +87,14 @@ internal sealed class Seize(CaseServices services, MeasureLaw law, SeizureLaw fa
                 $"封条编号不超过{MaxTextLength}个字",
                 "",
                 it => it.Request.Seals.Any(text => text?.Length > MaxTextLength),
-                $"封条编号不超过{MaxTextLength}个字，请写得简短些。"
+                $"封条编号不超过{MaxTextLength}个字，请精简。"
             ),
             new(
                 "not-approved",
-                "事先经负责人批准，或者写明紧急情况",
+                "事先经负责人批准，或写明紧急情况",
                 "查封扣押办法第十三条",
                 it => OnSite.IsBeforeApproval(it.Request.At, it.Procedure.ApprovedAt) && string.IsNullOrWhiteSpace(it.Request.Urgency),
-                "查封、扣押须先经负责人批准，情况紧急的才可以当场实施。请写明紧急情况。"
+                "查封、扣押须先经负责人批准，情况紧急的才可以当场实施。请填写紧急情况。"
             )
             {
                 Field = "urgency",
@@ -107,7 +107,7 @@ internal sealed class Seize(CaseServices services, MeasureLaw law, SeizureLaw fa
                 "清单上的每一项都加贴封条",
                 "查封扣押办法第十条至第十四条",
                 it => it.Request.Seals.Count != it.Procedure.Things.Count || it.Request.Seals.Any(string.IsNullOrWhiteSpace),
-                "清单上的每一项都须加贴封条。请逐项填写封条编号。"
+                "清单上的每一项均须加贴封条。请逐项填写封条编号。"
             )
             {
                 Field = "seals",
@@ -115,7 +115,7 @@ internal sealed class Seize(CaseServices services, MeasureLaw law, SeizureLaw fa
             .. OnSite.BuildRules(Article).Select(rule => rule.For<ProcedureRequest<Seizure, Request>>(it => (it.Request.ToSite(), it.Work))),
             .. PartyRules,
             OnSite.BuildOfficersRule(Article).For<ProcedureRequest<Seizure, Request>>(it => it.Request.BothOfficers),
-            new("seized-already", "没有被本机关查封、扣押", "行政强制法第二十三条", it => SecondSeizure.CheckHeld(it.Work, it.Procedure.Things)),
+            new("seized-already", "未被本机关查封、扣押", "行政强制法第二十三条", it => SecondSeizure.CheckHeld(it.Work, it.Procedure.Things)),
             SecondSeizure.NotRepeated.For<ProcedureRequest<Seizure, Request>>(it => (it.Work, it.Procedure.Things)),
         ];
 
@@ -144,10 +144,10 @@ internal sealed class Seize(CaseServices services, MeasureLaw law, SeizureLaw fa
             },
             new(
                 "not-heard",
-                "记录当事人的陈述申辩，或者确认没有提出",
+                "记录当事人的陈述申辩，或确认未提出",
                 Article,
                 it => it.Request.Presence != PartyPresence.Absent && string.IsNullOrWhiteSpace(it.Request.Statement) != it.Request.NoStatement,
-                "须听取当事人的陈述和申辩。请记录其内容，或者确认没有提出，二者只填一项。"
+                "须听取当事人的陈述和申辩。请记录其内容，或确认未提出，二者只填一项。"
             )
             {
                 Field = "statement",

@@ -189,7 +189,7 @@ internal sealed class Seizure : Restraint, IStateful<SeizureState>, IHoldsFiles
     public override string? DescribeClosingBlocker() =>
         State switch
         {
-            SeizureState.Proposed or SeizureState.Approved => "实施查封扣押或者决定不再实施（查封扣押办法第四条）",
+            SeizureState.Proposed or SeizureState.Approved => "实施查封扣押或决定不再实施（查封扣押办法第四条）",
             SeizureState.Unapproved or SeizureState.Seized or SeizureState.Overdue => "解除查封、扣押（行政强制法第二十七条、第二十八条）",
             SeizureState.ToReturn or SeizureState.Announced => "退还扣押的财物（行政强制法第二十八条）",
             _ => Unserved > 0 ? "送达查封扣押的文书（查封扣押办法第二十一条）" : null,
@@ -244,8 +244,8 @@ internal sealed class Seizure : Restraint, IStateful<SeizureState>, IHoldsFiles
     public Refusal OverdueRefusal() =>
         Refusal.Of(
             "seizure-overdue",
-            $"{Word}期限已经届满，不能再延长、扣除或者维持，应当立即解除（行政强制法第二十五条、第二十八条）。"
-                + (ServeExtensionBy is null ? "" : "延期通知书没有在原期限内送达；已经送达的，请登记送达。")
+            $"{Word}期限已经届满，不能再延长、扣除或维持，应当立即解除（行政强制法第二十五条、第二十八条）。"
+                + (ServeExtensionBy is null ? "" : "延期通知书未在原期限内送达；如已经送达，请登记送达。")
         );
 
     /// <summary>Copies the last day of the term from its clock, and updates the reminder day.</summary>
@@ -263,7 +263,7 @@ internal sealed class Seizure : Restraint, IStateful<SeizureState>, IHoldsFiles
                 Box = InboxBox.Done,
             };
         if (State == SeizureState.Seized && WarnOn is { } day)
-            foreach (var entry in new[] { EntryForOfficers("即将期满，报请延长或者解除"), EntryForOthers(Permission.DecideCases, "即将期满，延长或者解除") })
+            foreach (var entry in new[] { EntryForOfficers("即将期满，报请延长或解除"), EntryForOthers(Permission.DecideCases, "即将期满，延长或解除") })
                 yield return entry with
                 {
                     Box = InboxBox.Urged,
@@ -323,7 +323,7 @@ internal sealed class Seizure : Restraint, IStateful<SeizureState>, IHoldsFiles
             SeizureState.Proposed => ListApprovalEntries("审批查封扣押"),
             SeizureState.Approved => [EntryForOfficers("实施查封扣押")],
             SeizureState.Unapproved => ListApprovalEntries("补办审批"),
-            SeizureState.Seized when Report is not null => [EntryForOthers(Permission.DecideCases, "决定解除、延长或者维持")],
+            SeizureState.Seized when Report is not null => [EntryForOthers(Permission.DecideCases, "决定解除、延长或维持")],
             SeizureState.Seized when ReleaseCall is { Answered: false } =>
             [
                 EntryForOthers(Permission.DecideCases, "决定是否解除"),

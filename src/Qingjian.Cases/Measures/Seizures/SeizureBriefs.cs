@@ -22,7 +22,7 @@ internal sealed class SeizureBriefs(MattersDb db) : ISigningBriefs
             SeizureState.Proposed => ($"批准{seizure.Word}", SigningBrief.Quote($"法定情形：{seizure.Ground}")),
             SeizureState.Unapproved => ($"补办{seizure.Word}批准", "不批准的，应当立即解除。"),
             SeizureState.Overdue => ($"解除{seizure.Word}", "期限已经届满，应当立即解除。"),
-            _ => ($"{seizure.Word}的解除或者延长", SigningBrief.Quote(seizure.Report)),
+            _ => ($"{seizure.Word}的解除或延长", SigningBrief.Quote(seizure.Report)),
         };
         var timing = seizure.InEffectAt is { } at ? $"已于{PaperWords.Of(at)}" : "拟";
         return new(

@@ -22,7 +22,7 @@ internal sealed class SeizureMandate(MeasureLaw measures, SeizureLaw law) : IMan
                     Step,
                     CaseText.FormatArticle(ground.Article),
                     "proposeSeizure",
-                    "请提请查封扣押；属于可以不予实施的情形或者已无可查封的设施、设备的，请“说明不查封扣押的理由”。"
+                    "请提请查封扣押；属于可以不予实施的情形或已无可查封的设施、设备的，请“说明不查封扣押的理由”。"
                 )
                 {
                     BeforeReport = true,

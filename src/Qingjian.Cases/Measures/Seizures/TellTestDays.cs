@@ -13,12 +13,12 @@ internal sealed class TellTestDays(CaseServices services, FileStore files) : Sub
     private const string Article = "行政强制法第二十五条";
 
     internal sealed record Request(
-        [FormField("检测、检验、检疫或者鉴定事项")] string Subject,
+        [FormField("检测、检验、检疫或鉴定事项")] string Subject,
         [FormField("承担机构", Picker = Picker.Body)] string Body,
         [FormField("开始日期")] DateOnly From,
-        [FormField("结束日期", Hint = "告知书在查封、扣押期满前送达的，这些日子才不计入期限")] DateOnly To,
+        [FormField("结束日期", Hint = "告知书在查封、扣押期满前送达的，该期间方可不计入期限")] DateOnly To,
         long Version,
-        [FormField("委托书或者受理凭证", Optional = true)] IReadOnlyList<string>? FileIds = null
+        [FormField("委托书或受理凭证", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
     public override Refusal? StateRefusal(Seizure entity) => entity.State == SeizureState.Overdue ? entity.OverdueRefusal() : null;
@@ -32,7 +32,7 @@ internal sealed class TellTestDays(CaseServices services, FileStore files) : Sub
                 "仍在查扣的对象中有需要检测的物品",
                 Article,
                 it => it.Procedure.RemainingThings().All(thing => thing.IsPremises()),
-                "只有对物品的检测、检验、检疫或者技术鉴定才不计入期限，本清单只有场所、设施。情况复杂的，请报请延长期限。"
+                "只有对物品的检测、检验、检疫或技术鉴定才不计入期限，本清单只有场所、设施。如情况复杂，请报请延长期限。"
             ),
         ];
 
@@ -56,7 +56,7 @@ internal sealed class TellTestDays(CaseServices services, FileStore files) : Sub
                 "在检测、鉴定结束以前告知",
                 Article,
                 it => it.Request.To < it.Today,
-                "所填的期间已经结束，不能事后告知并扣除。情况复杂的，请报请延长期限。"
+                "所填的期间已经结束，不能事后告知并扣除。如情况复杂，请报请延长期限。"
             )
             {
                 Field = "to",
@@ -74,17 +74,17 @@ internal sealed class TellTestDays(CaseServices services, FileStore files) : Sub
                 $"各次告知的期间合计不超过{MaxDays}日",
                 "",
                 it => it.Procedure.Tests.Sum(test => test.CountDays()) + it.Request.To.DayNumber - it.Request.From.DayNumber >= MaxDays,
-                $"各次告知的期间合计不得超过{MaxDays}日。请核对结束日期；检测需要更长时间的，请取样后解除。"
+                $"各次告知的期间合计不得超过{MaxDays}日。请核对结束日期；如检测需要更长时间，请取样后解除。"
             )
             {
                 Field = "to",
             },
             new(
                 "test-unproven",
-                "有检测、鉴定的委托书或者受理凭证",
+                "有检测、鉴定的委托书或受理凭证",
                 Article,
                 it => it.Request.FileIds is null or [],
-                "扣除检测、鉴定期间须有凭据。请上传委托书或者承担机构的受理凭证。"
+                "扣除检测、鉴定期间须有凭据。请上传委托书或承担机构的受理凭证。"
             )
             {
                 Field = "fileIds",

@@ -25,7 +25,7 @@ internal sealed class UpholdSeizure(CaseServices services, SeizureLaw facts) : S
 {
     internal sealed record Request(
         long Version,
-        [FormField("仍须查封、扣押的原因", Hint = "都不属于的，应当解除；罚款未缴不是原因")] SeizureNeed? Need,
+        [FormField("仍须查封、扣押的原因", Hint = "均不属于的，应当解除；罚款未缴不是原因")] SeizureNeed? Need,
         [FormField("意见和理由", MaxLength = 2000)] string Reason,
         [FormField(IHasApprovalItems.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
     ) : IHasApprovalItems, IHasReason;

@@ -10,7 +10,7 @@ internal sealed class EnforcementTimes(Debts debts, Rulebook book)
     public const string ReconsiderationKey = "court_reconsider";
 
     public static readonly Rule<CaseWork> NotStayedByContest = new("execution-stayed", "没有停止执行", "行政复议法第四十二条、行政诉讼法第五十六条", it =>
-        CourtWindow.FindRunningContest(it.Case) is { Stayed: true } contest ? $"{contest.Word}期间已经停止执行，不能催告或者强制执行。" : null
+        CourtWindow.FindRunningContest(it.Case) is { Stayed: true } contest ? $"{contest.Word}期间已经停止执行，不能催告或强制执行。" : null
     );
 
     public static readonly Rule<CaseWork> NotStayed = new(
@@ -19,7 +19,7 @@ internal sealed class EnforcementTimes(Debts debts, Rulebook book)
         "行政强制法第三十九条、第四十二条",
         it =>
             it.Case.Execution?.FindMark(StepEffect.StayEnforcement) is { } stay
-                ? $"本案已于{BeijingTime.InChinese(stay.On)}办理“{stay.Name}”，不能催告或者强制执行。需要继续执行的，请先在“办理其他法定事项”中恢复执行。"
+                ? $"本案已于{BeijingTime.InChinese(stay.On)}办理“{stay.Name}”，不能催告或强制执行。如需继续执行，请先在“办理其他法定事项”中恢复执行。"
                 : null
     );
 
@@ -34,7 +34,7 @@ internal sealed class EnforcementTimes(Debts debts, Rulebook book)
     public Rule<CaseWork> ObjectionFollowed =>
         new("objection-adopted", "采纳的陈述申辩已经落实", "行政强制法第三十六条", async it =>
             await FindUnfollowedObjection(it) is { } adopted
-                ? $"已采纳当事人{BeijingTime.InChinese(adopted.On)}的申辩，但应缴数额没有变化。请先补登缴款、变更决定或者达成执行协议；申辩不影响数额的，请在“复核催告后的申辩”中说明。"
+                ? $"已采纳当事人{BeijingTime.InChinese(adopted.On)}的申辩，但应缴数额没有变化。请先补登缴款、变更决定或达成执行协议；如申辩不影响数额，请在“复核催告后的申辩”中说明。"
                 : null
         );
 
@@ -85,7 +85,7 @@ internal sealed class EnforcementTimes(Debts debts, Rulebook book)
         && work.Today <= window.End
         && day >= window.End
             ? $"申请法院强制执行的期限至{BeijingTime.InChinese(window.End)}，不因执行协议顺延（行政强制法第五十三条）。"
-                + "请把最后一期提前，并留出催告的时间；当事人确有经济困难的，请改办延期（分期）缴纳。"
+                + "请将最后一期提前，并留出催告的时间；如当事人确有经济困难，请改办延期（分期）缴纳。"
             : null;
 
     // Null before the decision is served.

@@ -12,10 +12,10 @@ internal static partial class PaymentChannels
     [
         new(
             "payment-channel",
-            "罚款不由本机关或者执法人员自行收缴",
+            "罚款不由本机关或执法人员自行收缴",
             "行政处罚法第六十七条第二款",
             it => it.Payment.Channel is not ("" or OnSite) && (NamesBureau.IsMatch(it.Payment.Channel) || !NamesLawfulWay.IsMatch(it.Payment.Channel)),
-            "本机关和执法人员不得自行收缴罚款。缴款方式请填写银行、电子支付、法院执行或拍卖抵缴；依法当场收缴的，请填写“当场收缴”。"
+            "本机关和执法人员不得自行收缴罚款。缴款方式请填写银行、电子支付、法院执行或拍卖抵缴；如依法当场收缴，请填写“当场收缴”。"
         )
         {
             Field = "channel",
@@ -25,7 +25,7 @@ internal static partial class PaymentChannels
             "当场收缴的，已经登记收缴的事由和数额",
             "行政处罚法第六十九条",
             it => it.Payment.Channel == OnSite && it.Payment.Sum() > SumUnbookedCash(it.Execution),
-            "本案没有登记这笔当场收缴的事由。请先在“办理其他法定事项”中办理“当场收缴罚款”，入账数额不得超过收缴数额。"
+            "本案没有登记该笔当场收缴的事由。请先在“办理其他法定事项”中办理“当场收缴罚款”，入账数额不得超过收缴数额。"
         )
         {
             Field = "channel",

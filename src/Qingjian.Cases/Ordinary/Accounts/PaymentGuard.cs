@@ -23,7 +23,7 @@ internal static class PaymentGuard
             "缴款日期在收到决定书之后，不晚于今天",
             "",
             it => it.Payment.On < it.Account.From || it.Payment.On > it.Today,
-            "缴款日期应在收到决定书之后、今天之前。"
+            "缴款日期不得早于收到决定书之日，不得晚于今天。"
         )
         {
             Field = "on",
@@ -45,7 +45,7 @@ internal static class PaymentGuard
         new("required", "有票据号", "", it => string.IsNullOrWhiteSpace(it.Payment.ReceiptNo), "请填写票据号。") { Field = "receiptNo" },
         new("payment-twice", "同一张票据只登记一次", "", it =>
             it.Account.Payments.FirstOrDefault(each => UserInput.NameKey(each.ReceiptNo) == UserInput.NameKey(it.Payment.ReceiptNo)) is { } duplicate
-                ? $"这张票据已经登记（{BeijingTime.InChinese(duplicate.On)}，{duplicate.Sum()} 元），请核对票据号。"
+                ? $"该票据已经登记（{BeijingTime.InChinese(duplicate.On)}，{duplicate.Sum()} 元），请核对票据号。"
                 : null
         )
         {

@@ -68,7 +68,7 @@ internal sealed class CaseBriefs(MattersDb db) : ISigningBriefs
                 : caseFile.Daily is not null ? "按日连续处罚"
                 : caseFile.DueOn < db.Today ? "已过立案期限"
                 : null,
-            Routine = new("approveFiling", "同意立案", "立案审批表", "签后编案号，办案期限起算") { TakesOpinion = true },
+            Routine = new("approveFiling", "同意立案", "立案审批表", "签批后编案号，办案期限起算") { TakesOpinion = true },
         };
     }
 
@@ -90,8 +90,7 @@ internal sealed class CaseBriefs(MattersDb db) : ISigningBriefs
         [
             caseFile.Defence switch
             {
-                { Findings.Count: > 0 } defence =>
-                    $"当事人申辩 {defence.Findings.Count} 条，采纳或者部分采纳 {defence.Findings.Count(each => each.Accepted)} 条",
+                { Findings.Count: > 0 } defence => $"当事人申辩 {defence.Findings.Count} 条，采纳或部分采纳 {defence.Findings.Count(each => each.Accepted)} 条",
                 { Statement: not null } => "当事人提出了陈述申辩",
                 { WaivedAt: not null } => "当事人放弃陈述申辩",
                 _ => caseFile.Notice?.ReceivedOn is null ? null : "没有登记当事人的陈述申辩",
@@ -99,12 +98,12 @@ internal sealed class CaseBriefs(MattersDb db) : ISigningBriefs
             caseFile.Hearing is { RecordedAt: not null } ? "已经听证" : null,
             caseFile.LegalReviewStands() ? "法制审核通过" : null,
             caseFile.Discussion is { } discussion ? $"集体讨论 {discussion.Votes.Count} 人中 {discussion.Votes.Count(vote => vote.Agrees)} 人同意"
-            : undiscussed ? "还没有集体讨论"
+            : undiscussed ? "尚未集体讨论"
             : null,
             // The re-inspection deadline is usually earlier than that of the decision, and is then the deadline that the row shows.
             caseFile.Rectification
                 is { ServedOn: not null, ReinspectedOn: null }
-                ? "责令改正还没有复查（本件的时限取复查和决定中较早的一个）"
+                ? "责令改正尚未复查（本件的时限取复查和决定中较早的一个）"
                 : null,
         ];
         var subject = caseFile switch

@@ -41,7 +41,7 @@ internal static class CourseMaterials
     private static IEnumerable<ItemMaterial> DescribeOrders(Case caseFile) =>
         caseFile.Daily is { } daily
             ? daily.Stretches.Select(one => new ItemMaterial(one.Number, one.PaperId, Text: $"{DescribeService(one.ServedOn)}，{InChinese(one.FoundOn)}复查"))
-        : caseFile is { Rectification: null, Report: not null } ? [new("责令改正", Text: caseFile.ImportedOn is null ? "没有责令改正" : "见原案卷")]
+        : caseFile is { Rectification: null, Report: not null } ? [new("责令改正", Text: caseFile.ImportedOn is null ? "未责令改正" : "见原案卷")]
         : caseFile.Orders().Select(order => new ItemMaterial("责令改正决定书", order.PaperId, Text: DescribeService(order.ServedOn)));
 
     private static IEnumerable<string> DescribeAssessment(Case caseFile, Violation one)

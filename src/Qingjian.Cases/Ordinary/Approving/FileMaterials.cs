@@ -63,7 +63,7 @@ internal sealed class FileMaterials(MattersDb db, CaseServices services, Debts d
     private async Task<IEnumerable<ItemMaterial>> ListEvidence(Case caseFile, CancellationToken ct) =>
         caseFile.OnTheSpot ? await ListPapers(caseFile.Id, ct)
         : await LoadEvidence(caseFile, ct) is { Count: > 0 } found ? found.Select(ItemMaterial.Of)
-        : FromTexts(("证据", "案卷中还没有证据"));
+        : FromTexts(("证据", "案卷中尚无证据"));
 
     private async Task<IEnumerable<ItemMaterial>> ListGaps(Case caseFile, CancellationToken ct)
     {

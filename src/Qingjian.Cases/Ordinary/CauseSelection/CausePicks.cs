@@ -24,18 +24,18 @@ internal sealed class CausePicks(MattersDb db, Rulebook book, CaseLaw law, Statu
         if (one.IsTyped())
             return pick.TypedBasis is { } typed ? ApplyTypedBasis(one, typed)
                 : wasTyped ? one
-                : Refusal.OfField("typed-basis", "typedBasis.name", "自填依据的，请填写违法行为的名称、违反的条款、处罚的条款和幅度。");
+                : Refusal.OfField("typed-basis", "typedBasis.name", "如自填依据，请填写违法行为的名称、违反的条款、处罚的条款和幅度。");
         if (law.FindCauseOrSuccessor(one.CauseCode, one.ActTo) is not { } cause)
             return Refusal.OfField(
                 "no-cause",
                 "causeCode",
                 book.Causes(one.ActTo).ListRows(one.CauseCode).Where(row => row.ValidFrom > one.ActTo).Min(row => row.ValidFrom) is { } first
-                    ? $"目录中这个案由的罚则自{BeijingTime.InChinese(first)}起施行，不能用于此前终了的行为。请核对行为的终了日；行为时另有条款处罚的，请改用那个案由或者自填依据。"
+                    ? $"目录中该案由的罚则自{BeijingTime.InChinese(first)}起施行，不能用于此前终了的行为。请核对行为的终了日；如行为时另有条款处罚，请改用相应案由或自填依据。"
                     : "该违法行为在行为发生日没有对应的目录条目，请重新选择案由。"
             );
         var localRows = book.Causes(one.ActTo).ForDivision(division).ListRows(cause.Code).Where(each => each.HoldsOn(one.ActTo)).ToList();
         if (localRows.Count == 0)
-            return Refusal.OfField("no-cause", "causeCode", "这个案由依据的地方法规不适用于本案所在地，请重新选择案由。");
+            return Refusal.OfField("no-cause", "causeCode", "该案由依据的地方法规不适用于本案所在地，请重新选择案由。");
         if (law.CheckAnyRowApplies(localRows, one.ActTo) is { } stopped)
             return Refusal.OfField(stopped.Code, "causeCode", stopped.Message);
         var row = localRows.Find(each => each.Key == (pick.CauseKey ?? one.CauseKey));

@@ -83,7 +83,7 @@ internal sealed partial record TypedBasis([FormField("违法行为的名称", Ma
             return [];
         if (ParseCitations(text, statutes) is not { } places)
         {
-            faults.Add(field, $"{word}请写明法规名称和条、款、项，例如“陕西省大气污染防治条例第58条第2款”。");
+            faults.Add(field, $"{word}请填写法规名称和条、款、项，例如“陕西省大气污染防治条例第58条第2款”。");
             return [];
         }
         if (SourcesOfLaw.CheckDuty(places) is { } notLaw)
@@ -114,9 +114,9 @@ internal sealed partial record TypedBasis([FormField("违法行为的名称", Ma
         if (penalty.Count > 0 && catalogue.ListInForce(actDay).FirstOrDefault(row => Citation.ParseFirst(row.PenaltyArticle) == penalty[0]) is { } listed)
             faults.Add(field, $"{penalty[0]}已在案由目录中（{listed.Name}），请按条号查找后选择，不必自填。");
         else if (penalty.Count > 0 && catalogue.ListInForce(actDay).Any(row => Covers(penalty[0], Citation.ParseFirst(row.PenaltyArticle))))
-            faults.Add(field, $"{penalty[0]}的款、项已在案由目录中，请按条号查找后选择；适用其他款、项的，请写明。");
+            faults.Add(field, $"{penalty[0]}的款、项已在案由目录中，请按条号查找后选择；适用其他款、项的，请填写。");
         else if (penalty.Count > 0 && FindIntendedLaw(penalty[0], catalogue) is { } intendedLaw)
-            faults.Add(field, $"“{penalty[0].Law}”不是法律的名称。指《{intendedLaw}》的，请写全称。");
+            faults.Add(field, $"“{penalty[0].Law}”不是法律的名称。如指《{intendedLaw}》，请填写全称。");
         else if (penalty.Count > 0 && CheckInForce(penalty[0], actDay, catalogue) is { } why)
             faults.Add(field, why);
         else if (SourcesOfLaw.CheckNames(penalty) is { } notLaw)
@@ -152,7 +152,7 @@ internal sealed partial record TypedBasis([FormField("违法行为的名称", Ma
     {
         var rows = catalogue.All.Where(row => Citation.ParseFirst(row.PenaltyArticle)?.Law == place.Law).ToList();
         if (rows.Count > 0 && rows.Min(row => row.ValidFrom ?? DateOnly.MinValue) is { Year: >= 2026 } first && first > actDay)
-            return $"{place.Law}自{BeijingTime.InChinese(first)}起施行，在行为终了以后。它只在处罚较轻时适用，须从案由目录中选择，由系统比较新旧法；否则请填写行为时的法律。";
+            return $"{place.Law}自{BeijingTime.InChinese(first)}起施行，在行为终了以后。该法仅在处罚较轻时适用，须从案由目录中选择，由系统比较新旧法；否则请填写行为时的法律。";
         var same = rows.FindAll(row => Citation.ParseFirst(row.PenaltyArticle) == place);
         return same.Count > 0 && same.TrueForAll(row => row.ValidTo < actDay) ? $"{place}在行为终了时已不再适用，请查找现行的条款。" : null;
     }

@@ -22,7 +22,7 @@ internal sealed record TypedPenalty(Money? FineMin = null, Money? FineMax = null
         if (further.Exists(each => !FurtherPenalty.Known.Contains(each.Kinds[0])))
             faults.Add($"{field}.shall", "其他处罚请从列出的种类中选择。");
         if (FineMax is null ? FineMin is not null || further.Count == 0 : FineMax is { Yuan: <= 0 or > MaxFine } || FineMin < Money.Zero || FineMin > FineMax)
-            faults.Add($"{field}.fineMax", "请按条文填写罚款的最高额（元），最低额不能高于它；条文没有罚款的，请选择它规定的其他处罚。");
+            faults.Add($"{field}.fineMax", "请按条文填写罚款的最高额（元），最低额不能高于最高额；如条文未规定罚款，请选择其规定的其他处罚。");
         return new() { Fine = ToStatutoryFine(), Further = further };
     }
 

@@ -23,16 +23,16 @@ internal sealed class ApplyToCourt(CaseServices services, Debts debts, Enforceme
                 it => it.Case.Execution?.DemandedOn is null,
                 "催告书尚未送达，不能申请强制执行。"
             ),
-            new("nothing-owed", "还有款项没有缴清", "", async it => (await debts.GetAmountOwed(it)).Yuan <= 0, "款项已经缴清，无须申请强制执行。")
+            new("nothing-owed", "尚有款项未缴清", "", async it => (await debts.GetAmountOwed(it)).Yuan <= 0, "款项已经缴清，无须申请强制执行。")
             {
                 Hides = true,
             },
             new(
                 "review-body-enforces",
-                "处罚没有被复议机关变更",
+                "处罚未被复议机关变更",
                 "行政复议法第七十八条",
                 it => CourtWindow.IsEnforcedByReviewBody(it.Case),
-                "变更处罚的复议决定由复议机关申请强制执行。请报告复议机关，法院受理后在这里登记。"
+                "变更处罚的复议决定由复议机关申请强制执行。请报告复议机关，法院受理后在此处登记。"
             ),
             new("suit-open", "没有正在进行的复议、诉讼", "行政强制法第五十三条", it =>
                 CourtWindow.FindRunningContest(it.Case) is { } contest ? $"{contest.Word}尚未结束，不能申请强制执行。" : null

@@ -66,7 +66,7 @@ internal sealed class CasePapers(MattersDb db, SubProcedureStore procedures, ISp
                 {
                     HeldFileId = served.Service!.ProofFileId,
                     Step = (await FindProofStep(served, ct)).Try(out var step, out _) ? step : null,
-                    Refusal = Refusal.Of("copy-elsewhere", $"签名的送达回证就是送达凭证，请在《{served.Title}》处上传或更换送达凭证。"),
+                    Refusal = Refusal.Of("copy-elsewhere", $"签名的送达回证即为送达凭证，请在《{served.Title}》处上传或更换送达凭证。"),
                 };
         }
         if (paper.Code != PaperCode.ServiceAddress)

@@ -19,7 +19,7 @@ internal static class ClosingGrounds
         ("不予行政处罚或者其他无须执行的", CheckNothingToExecute),
         ("行政处罚决定被依法撤销", it => it.File.State == CaseState.Revoked ? null : "没有被撤销的处罚决定"),
         ("人民法院受理强制执行申请", CheckAccepted),
-        ("终止调查", it => it.File.State == CaseState.Terminated ? null : "本案没有终止调查"),
+        ("终止调查", it => it.File.State == CaseState.Terminated ? null : "本案未终止调查"),
         (Transferred, CheckTransferred),
         ("其他应当结案的情形", it => it.Balance.Outstanding > Money.Zero ? "款项尚未缴清" : null),
     ];
@@ -33,7 +33,7 @@ internal static class ClosingGrounds
         [
             ResultChanges.NotHeld,
             DecideOmission.Answered,
-            new("track-open", "查封扣押、移送等事项都已办完", "", async it =>
+            new("track-open", "查封扣押、移送等事项均已办结", "", async it =>
                 (await it.SubProcedures()).Select(procedure => procedure.DescribeClosingBlocker()).OfType<string>().FirstOrDefault() is { } pendingStep
                     ? $"结案以前须先{pendingStep}。"
                     : null
@@ -67,9 +67,9 @@ internal static class ClosingGrounds
     private static Rule<CaseWork>[] ExecutionRules(Debts debts) =>
         [
             new("no-decision", "已经作出决定", Article, it => it.Case.Decision is null, "案件尚未作出决定，不能结案。"),
-            new("unpaid", "款项已经缴清，或者法院已经受理强制执行申请", Article, async it =>
+            new("unpaid", "款项已经缴清，或法院已经受理强制执行申请", Article, async it =>
                 (await LoadBalance(it, debts)).Outstanding is { Yuan: > 0 } owed && it.Case.Execution?.CourtAcceptedOn is null
-                    ? $"罚款（含加处罚款）尚有 {owed} 元未缴清，法院也没有受理强制执行申请，不能结案。不再加处罚款的，请在“办理其他法定事项”中登记“不予加处罚款”。"
+                    ? $"罚款（含加处罚款）尚有 {owed} 元未缴清，法院也未受理强制执行申请，不能结案。如不再加处罚款，请在“办理其他法定事项”中登记“不予加处罚款”。"
                     : null
             ),
             new(
@@ -77,7 +77,7 @@ internal static class ClosingGrounds
                 "决定限产、停产的，已经制作责令决定书",
                 "限制生产停产整治办法第十三条",
                 it => PenaltyKinds.IsCurbDue(it.Case),
-                "处罚决定含限制生产或者停产整治，尚未制作责令决定书。请负责人“责令限产停产”。"
+                "处罚决定含限制生产或停产整治，尚未制作责令决定书。请负责人“责令限产停产”。"
             ),
             new(
                 "not-reinspected",
@@ -98,10 +98,10 @@ internal static class ClosingGrounds
             .. OtherDuties.ClosingRules,
             new(
                 "not-published",
-                "处罚决定已经公开，或者经批准不予公开",
+                "处罚决定已经公开，或经批准不予公开",
                 "生态环境行政处罚办法第六十一条、第六十三条、第六十五条",
                 it => it.Case.AwaitsPublication(),
-                "处罚决定尚未公开。请先在“处罚公示”中核对脱敏文本并公开，或者经批准不予公开。"
+                "处罚决定尚未公开。请先在“处罚公示”中核对脱敏文本并公开，或经批准不予公开。"
             ),
         ];
 
@@ -115,22 +115,22 @@ internal static class ClosingGrounds
     private static string? CheckPerformed(ClosingFacts it) =>
         it.File.Decision is not { NoPenalty: false } ? "本案没有需要履行的处罚决定"
         : it.Balance.Outstanding > Money.Zero ? "款项尚未缴清"
-        : !OtherDuties.MustPartyRectify(it.File) ? "本案已经终结执行、代履行或者强制执行"
+        : !OtherDuties.MustPartyRectify(it.File) ? "本案已经终结执行、代履行或强制执行"
         : it.Balance.WrittenOff > (it.File.Execution?.FindMark(StepEffect.WaiveLateFee)?.Amount ?? Money.Zero) ? "部分款项是依裁定核销的"
         : null;
 
     private static string? CheckAccepted(ClosingFacts it) =>
         it.File.Execution is { } execution && (execution.CourtAcceptedOn is not null || execution.HasMark(StepEffect.LeaveDutiesToCourt))
             ? null
-            : "没有登记法院受理";
+            : "未登记法院受理";
 
     private static string? CheckEnforced(ClosingFacts it) =>
         it.File.Execution?.Rulings.Any(each => each.Result is RulingResult.Granted or RulingResult.WithoutLateFee) != true ? "没有准予执行的裁定"
-        : it.Balance.Outstanding > Money.Zero || it.File.Execution.Rulings.Any(each => each.Result == RulingResult.Ended) ? "款项没有全部执行到位"
+        : it.Balance.Outstanding > Money.Zero || it.File.Execution.Rulings.Any(each => each.Result == RulingResult.Ended) ? "款项未全部执行到位"
         : null;
 
     private static string? CheckNothingToExecute(ClosingFacts it) =>
-        it.File.Decision is not { } decision ? "本案没有作出决定"
+        it.File.Decision is not { } decision ? "本案未作出决定"
         : decision.Penalty is { Fine: null, Confiscated: null, Other.Count: 0 } ? null
         : "本案的处罚需要执行";
 

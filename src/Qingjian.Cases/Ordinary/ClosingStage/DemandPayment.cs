@@ -12,11 +12,11 @@ internal sealed class DemandPayment(CaseServices services, Debts debts) : CaseAc
     protected override Rule<CaseWork>[] Rules =>
         [
             ResultChanges.NotHeld,
-            new("case-state", "还没有催告", "生态环境行政处罚办法第七十二条", IsDemanded, "本案已经催告。催告书尚未送达而需要重作的，请先作废。")
+            new("case-state", "尚未催告", "生态环境行政处罚办法第七十二条", IsDemanded, "本案已经催告。如催告书尚未送达而需要重作，请先作废。")
             {
                 Hides = true,
             },
-            new("nothing-owed", "还有款项没有缴清", "", async it => (await debts.GetAmountOwed(it)).Yuan <= 0, "罚款已缴清，无须催告。") { Hides = true },
+            new("nothing-owed", "尚有款项未缴清", "", async it => (await debts.GetAmountOwed(it)).Yuan <= 0, "罚款已缴清，无须催告。") { Hides = true },
             EnforcementTimes.NotStayedByContest,
             EnforcementTimes.NotStayed,
             new(

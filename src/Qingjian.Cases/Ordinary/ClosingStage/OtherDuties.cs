@@ -10,17 +10,17 @@ internal static class OtherDuties
     /// <summary>The rules for closing a case.</summary>
     public static readonly Rule<CaseWork>[] ClosingRules =
     [
-        new("duty-open", "限期拆除、暂扣许可证件等处罚已经履行，或者由法院执行", "生态环境行政处罚办法第七十七条第一项", it =>
+        new("duty-open", "限期拆除、暂扣许可证件等处罚已经履行，或由法院执行", "生态环境行政处罚办法第七十七条第一项", it =>
             ListOpenPenalties(it.Case) is [_, ..] open
-                ? $"处罚决定中的“{string.Join("、", open)}”尚未登记履行。请在“办理其他法定事项”中登记履行情况；当事人不履行的，请催告并申请法院强制执行。"
+                ? $"处罚决定中的“{string.Join("、", open)}”尚未登记履行。请在“办理其他法定事项”中登记履行情况；如当事人不履行，请催告并申请法院强制执行。"
                 : null
         ),
         new(
             "goods-open",
-            "没收的财物已经拍卖、移交或者销毁",
+            "没收的财物已经拍卖、移交或销毁",
             "行政处罚法第七十四条",
             it => AreGoodsOpen(it.Case),
-            "没收的财物尚未处理。请在“办理其他法定事项”中登记拍卖、移交或者销毁。"
+            "没收的财物尚未处理。请在“办理其他法定事项”中登记拍卖、移交或销毁。"
         ),
         new("bank-not-told", "延期（分期）缴纳通知书已经送达收缴罚款的机构", "生态环境行政处罚办法第七十四条", it => CheckBankTold(it.Case.Execution)),
     ];

@@ -27,7 +27,7 @@ internal sealed class ProposeClosing(CaseServices services, Debts debts, Mandate
     protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             ClosingGrounds.RequireFittingGround(debts).For<CaseRequest<Request>>(it => (it.Work, it.Request.Ground)),
-            new("ordered-by-law", "条文规定应当办理的限产停产、其他处罚和移送，已经办理或者写明理由", "", async it =>
+            new("ordered-by-law", "条文规定应当办理的限产停产、其他处罚和移送，已经办理或写明理由", "", async it =>
                 await ListOpenMandates(it.Work) is [var first, ..] ? first.Why : null
             ),
         ];

@@ -18,7 +18,7 @@ internal sealed class RecordPayment(CaseServices services, Debts debts, IReceipt
         [FormField("缴款方式", Optional = true, Usual = "银行")] string Channel,
         long Version,
         [FormField("没收的违法所得（元）", Optional = true, From = CaseFact.GainsOwed)] Money? Confiscated = null,
-        [FormField("缴款凭证", Optional = true, Hint = "银行回单或票据的扫描件，也可以以后补传")] string? VoucherFileId = null
+        [FormField("缴款凭证", Optional = true, Hint = "银行回单或票据的扫描件，也可事后补传")] string? VoucherFileId = null
     ) : IRequest;
 
     protected override async Task<bool> IsOffered(CaseWork work) => (await debts.GetAmountOwed(work)).Yuan > 0;
@@ -26,7 +26,7 @@ internal sealed class RecordPayment(CaseServices services, Debts debts, IReceipt
     protected override Rule<CaseWork>[] Rules =>
         [
             new("not-served", "决定书已经送达", "行政处罚法第六十七条", it => it.Case.Decision?.ReceivedOn is null, "决定书尚未送达，不能登记缴款。"),
-            new("no-fine", "决定有罚款或者没收款", "", it => it.Case.Decision!.Penalty is { Fine: null, Confiscated: null }, "本案没有罚款，无须缴款。"),
+            new("no-fine", "决定有罚款或没收款", "", it => it.Case.Decision!.Penalty is { Fine: null, Confiscated: null }, "本案没有罚款，无须缴款。"),
         ];
 
     protected override IEnumerable<RuleHeading> ResultRules => [.. PaymentGuard.Rules, .. PaymentChannels.Rules];

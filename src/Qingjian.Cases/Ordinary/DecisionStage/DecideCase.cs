@@ -75,7 +75,7 @@ internal sealed class DecideCase(
                     it.Case.Notice is { HearingOffered: false }
                     && Proposal.Latest(it) is var told
                     && law.GetHearingThreshold(it.Case.Division, told.On).ExplainHeavy(it.Case.Party.CountsAs(), told.Penalty) is not null,
-                "处罚达到听证标准，没有告知听证权利。请退回调查，重新告知。"
+                "处罚达到听证标准，未告知听证权利。请退回调查，重新告知。"
             )
             {
                 MustKeepHolding = true,
@@ -97,7 +97,7 @@ internal sealed class DecideCase(
                 "举行了听证的，才答复听证意见",
                 "",
                 it => it.Request.HearingFindings is [_, ..] && it.Case.Hearing is not { RecordedAt: not null, PartyAbsent: false },
-                "本案没有举行听证，不填对听证意见的答复。"
+                "本案未举行听证，无需填写对听证意见的答复。"
             )
             {
                 Field = "hearingFindings",
@@ -155,14 +155,14 @@ internal sealed class DecideCase(
             },
             new(
                 "no-original-fine",
-                "按日连续处罚的，原罚款决定没有被撤销或者变更",
+                "按日连续处罚的，原罚款决定未被撤销或变更",
                 "按日连续处罚办法第七条、第十九条",
                 async it => it.Case.Daily is { } daily && !await daily.IsFounded(it.Work),
-                "原罚款决定已被撤销或者变更，按日连续处罚须在其后、按其数额作出。请退回调查，重新计罚。"
+                "原罚款决定已被撤销或变更，按日连续处罚须在其后、按其数额作出。请退回调查，重新计罚。"
             ),
             new(
                 "daily-fixed",
-                "按日连续处罚的，数额按日数算出",
+                "按日连续处罚的，数额按日数计算",
                 "按日连续处罚办法第十七条、第十九条",
                 it => it.Case.Daily is { } daily && it.Penalty.Fine != daily.Total,
                 DailyFine.NotByHand

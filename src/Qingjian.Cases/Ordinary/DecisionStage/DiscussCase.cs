@@ -19,7 +19,7 @@ internal sealed class DiscussCase(CaseServices services, HeadsMeeting meeting) :
     ) : IRequest
     {
         /// <summary>Who attends without a vote beside the investigators, as the record names them.</summary>
-        [FormField("其他列席人员", Optional = true, Hint = "如大队长、法制审核人员；写姓名，用顿号隔开。调查人员不用填。")]
+        [FormField("其他列席人员", Optional = true, Hint = "如大队长、法制审核人员；填写姓名，用顿号隔开。调查人员无需填写。")]
         public string? Attending { get; init; }
     }
 

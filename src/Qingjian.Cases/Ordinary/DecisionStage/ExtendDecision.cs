@@ -51,7 +51,7 @@ internal sealed class ExtendDecision(CaseServices services, HeadsMeeting meeting
         "集体讨论过半数同意",
         "",
         it => !it.Agreed,
-        "集体讨论没有过半数同意，不能延长；请登记“不同意延期”。"
+        "集体讨论未过半数同意，不能延长；请登记“不同意延期”。"
     )
     {
         Field = "votes",

@@ -53,8 +53,8 @@ internal sealed class HeadsMeeting(IOfficers people, Heads heads, IOfficials off
             new("not-a-head", "表决的都是生态环境部门的负责人", "生态环境行政处罚办法第五十二条", it =>
                 it.Voters.FirstOrDefault(each => each.Post is null && !heads.IsHead(each.Person, it.On) && !it.Work.Caller.Is(each.Person.PersonId))?.Person
                     is { } person
-                    ? $"{person.Name}（{person.Organisation.ShortName}{person.JobTitle}）不是生态环境部门的负责人，只能列席，不参与表决，请填在“其他列席人员”里。"
-                        + "确是负责人的，请安全管理员在人员名录中写明职务（如副局长），或者授予局领导岗位。"
+                    ? $"{person.Name}（{person.Organisation.ShortName}{person.JobTitle}）不是生态环境部门的负责人，只能列席，不参与表决，请填写在“其他列席人员”中。"
+                        + "如确为负责人，请安全管理员在人员名录中写明职务（如副局长），或授予局领导岗位。"
                     : null
             )
             {
@@ -94,7 +94,7 @@ internal sealed class HeadsMeeting(IOfficers people, Heads heads, IOfficials off
         foreach (var given in request.Votes.DistinctBy(v => v.PersonId))
         {
             if (await people.FindPerson(given.PersonId, work.Cancellation) is not { } person)
-                return Refusal.OfField("no-person", "votes", "没有找到参加讨论的人员，请重新选择。");
+                return Refusal.OfField("no-person", "votes", "未找到参加讨论的人员，请重新选择。");
             voters.Add(new(person, leaders.Find(each => each.PersonId == person.PersonId)?.PostTitle, given));
         }
         if (await Rules.Check(new(work, request.On, voters, quorum)) is { } why)

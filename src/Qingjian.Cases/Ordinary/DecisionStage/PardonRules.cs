@@ -38,7 +38,7 @@ internal sealed partial class PardonRules(GroundsOnFile groundsOnFile, IDiscreti
         "没有采纳当事人“没有主观过错”的意见",
         "行政处罚法第三十三条第二款",
         it => it.Case.Notice?.Penalty.Parts?.Any(part => part.Pardon is not null) != true && AcceptsNoFault(it.Case, it.AtHearing),
-        "已经采纳当事人没有主观过错的意见，不能再予处罚。请“作出不予处罚决定”；只涉及其中一项违法行为的，请退回调查后“适用清单事项”。"
+        "已经采纳当事人没有主观过错的意见，不能再予处罚。请“作出不予处罚决定”；如只涉及其中一项违法行为，请退回调查后“适用清单事项”。"
     );
 
     [GeneratedRegex("(?:法|法典|条例|办法|规定)》?第[0-9一二三四五六七八九十百千零]+条")]
@@ -71,7 +71,7 @@ internal sealed partial class PardonRules(GroundsOnFile groundsOnFile, IDiscreti
                 "以其他情形不予处罚的，写明条款",
                 Article,
                 it => it.FindGround() == PardonGround.Other && !CitationPattern.IsMatch(it.Words),
-                "以其他情形不予处罚的，须有法律、法规或者规章的条款。请写明名称和条款，例如“某法第十条”。"
+                "以其他情形不予处罚的，须有法律、法规或规章的条款。请填写名称和条款，例如“某法第十条”。"
             )
             {
                 Field = "basis",
@@ -79,7 +79,7 @@ internal sealed partial class PardonRules(GroundsOnFile groundsOnFile, IDiscreti
             groundsOnFile.StillHold.For<Pardon>(it => new Proposal(it.Work, new(Warning: false, Fine: null, []))),
             new("ground-contradicted", "所选的情形和所写的理由不与案卷相反", Article, CheckNotContradicted) { Field = "basis" },
             new("pardon-unproven", "及时改正、没有主观过错有案卷材料证明", "行政处罚法第三十三条", CheckProven) { Field = "basis" },
-            new("pardon-unreviewed", "不予处罚的情形未经承办人查实，或者案卷另有疑点的，已经法制审核", Article, it =>
+            new("pardon-unreviewed", "不予处罚的情形未经承办人查实，或案卷另有疑点的，已经法制审核", Article, it =>
                 !it.Case.LegalReviewStands() && ExplainReviewNeed(it) is { } why ? $"{why}，须经法制审核才能不予处罚。请承办人“提请法制审核”。" : null
             ),
             new(
@@ -92,7 +92,7 @@ internal sealed partial class PardonRules(GroundsOnFile groundsOnFile, IDiscreti
             {
                 Field = "education",
             },
-            new("no-guardian", "因年龄、精神状况不予处罚的，责令监护人管教或者看管", "行政处罚法第三十条、第三十一条", it =>
+            new("no-guardian", "因年龄、精神状况不予处罚的，责令监护人管教或看管", "行政处罚法第三十条、第三十一条", it =>
                 it.FindGround() != PardonGround.NoViolation
                 && Liability.DescribeGuardianDuty(it.Established) is { } duty
                 && (UserInput.Line(it.Request.Guardian) is var guardian && (guardian.Length == 0 || guardian == it.Case.Party.Name))
@@ -122,17 +122,17 @@ internal sealed partial class PardonRules(GroundsOnFile groundsOnFile, IDiscreti
         var (ground, typed) = (it.FindGround(), PardonGrounds.Read(it.Words));
         if (ground == PardonGround.NoViolation)
             return it.Established.Any(PardonDoubts.PresumesViolation)
-                ? "本案已适用的清单事项以违法行为成立为前提。违法事实不能成立的，请退回调查，撤回该清单事项。"
+                ? "本案已适用的清单事项以违法行为成立为前提。如违法事实不能成立，请退回调查，撤回该清单事项。"
                 : null;
         if (it.Case.Report is { NoViolation: true } || typed == PardonGround.NoViolation)
-            return "调查报告或者所写的理由认为违法事实不能成立，所选的情形却以违法为前提。请改选情形；不同意调查报告的，请退回调查。";
+            return "调查报告或所写的理由认为违法事实不能成立，但所选情形以违法为前提。请改选情形；如不同意调查报告，请退回调查。";
         if (ground == PardonGround.Lapsed && it.ListUncovered().Exists(one => it.Work.Law.CheckLimitation(one.ActTo, one.FoundOn, one.Harm) is null))
-            return "按案卷记载的行为终了日和发现日，本案没有超过追责期限。日期有误的，请退回调查后重新“认定违法事实”。";
+            return "按案卷记载的行为终了日和发现日，本案未超过追责期限。如日期有误，请退回调查后重新“认定违法事实”。";
         // The typed words are printed, so they are held against the file whatever was chosen.
         foreach (var itemId in new[] { ground?.FindItemId(), typed?.FindItemId() }.OfType<string>().Distinct())
         foreach (var one in it.ListUncovered() is [_, ..] uncovered ? uncovered : it.Case.Violations())
             if (await groundsOnFile.FindContradiction(it.Work, one, itemId) is { } contradiction)
-                return it.Case.PrefixViolation(one.Number, $"{contradiction}。不能以此为由不予处罚；记载有误的，请先更正。");
+                return it.Case.PrefixViolation(one.Number, $"{contradiction}。不能以此为由不予处罚；如记载有误，请先更正。");
         return null;
     }
 
@@ -146,7 +146,7 @@ internal sealed partial class PardonRules(GroundsOnFile groundsOnFile, IDiscreti
         if (it.FindGround()?.FindItemId() is null || it.Case.Report is { Ended: true } || evidence.Any(piece => piece.Point == ProofPoint.Correction))
             return null;
         var known = await weighing.ListKnownFacts(it.Case, it.ListUncovered()[0], fromAct: false, it.Work.Cancellation);
-        return known.Any(each => each.Fact == KnownFact.Correction) ? null : "案卷中没有当事人已经改正的记录。请先“登记复查”，或者退回调查，登记改正的证据。";
+        return known.Any(each => each.Fact == KnownFact.Correction) ? null : "案卷中没有当事人已经改正的记录。请先“登记复查”，或退回调查，登记改正的证据。";
     }
 }
 

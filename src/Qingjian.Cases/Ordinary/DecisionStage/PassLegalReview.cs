@@ -40,17 +40,17 @@ internal sealed class PassLegalReview(CaseServices services, IOfficers people) :
             CaseRules.PaperFileEntered,
             new(
                 "legal-unqualified",
-                "审核人没有被登记为未取得法律职业资格",
+                "审核人未被登记为未取得法律职业资格",
                 "行政处罚法第五十八条第二款",
                 async it => await people.FindPerson(it.Caller.PersonId, it.Cancellation) is { LegalStanding: LegalStanding.Unqualified },
-                "初次从事法制审核的人员应当取得法律职业资格，人员档案登记您未取得该资格。请由其他法制审核人员办理；登记有误的，请管理员更正。"
+                "初次从事法制审核的人员应当取得法律职业资格，人员档案登记您未取得该资格。请由其他法制审核人员办理；如登记有误，请管理员更正。"
             ),
             new(
                 "legal-unregistered",
                 "审核人的法制审核资格已经登记",
                 "行政处罚法第五十八条第二款",
                 async it => await people.FindPerson(it.Caller.PersonId, it.Cancellation) is not { LegalStanding: not null },
-                "初次从事法制审核的人员应当取得法律职业资格，您的资格还没有登记。请管理员在人员档案中登记“法制审核资格”后再审核。"
+                "初次从事法制审核的人员应当取得法律职业资格，您的资格尚未登记。请管理员在人员档案中登记“法制审核资格”后再审核。"
             ),
             CaseRules.BasisCurrent,
         ];
@@ -59,7 +59,7 @@ internal sealed class PassLegalReview(CaseServices services, IOfficers people) :
         [
             new("typed-basis-unconfirmed", "自填的依据已经对照原文核对", "", it =>
                 it.Case.HasTypedBasis() && !it.Request.ConfirmsTypedBasis
-                    ? $"本案的{TypedBases.NeedsReview}。请对照原文核对后确认；有误的请退回补充调查。"
+                    ? $"本案的{TypedBases.NeedsReview}。请对照原文核对后确认；如有误，请退回补充调查。"
                     : null
             )
             {

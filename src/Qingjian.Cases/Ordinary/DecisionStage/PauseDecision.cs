@@ -29,9 +29,10 @@ internal sealed class PauseDecision(CaseServices services) : CaseAction<PauseDec
     internal sealed record Request(
         long Version,
         [FormField("事由")] TimeNotCounted Ground,
-        [FormField("不计入的第一天", NotFuture = true, Code = "pause-day")] DateOnly From,
+        [FormField("不计入期间的起始日", NotFuture = true, Code = "pause-day")] DateOnly From,
         [FormField("凭据", Example = "例如：鉴定委托书 演环委〔2026〕3号")] string Proof,
-        [FormField("不计入的最后一天", Optional = true, Hint = "还没有结束的不填，结束时再登记。", NotFuture = true, Code = "pause-day")] DateOnly? Until = null
+        [FormField("不计入期间的截止日", Optional = true, Hint = "尚未结束时无需填写，结束时再登记。", NotFuture = true, Code = "pause-day")]
+            DateOnly? Until = null
     ) : IRequest;
 
     /// <summary>The code of a ground in <c>law/deadlines</c>.</summary>
@@ -44,13 +45,13 @@ internal sealed class PauseDecision(CaseServices services) : CaseAction<PauseDec
             new("no-clock", "办案期限正在计算", "", async it => await ExtendDecision.FindDecisionClock(it.Work) is null, "没有正在计算的办案期限，无须扣除。"),
             new("pause-day", "第一天不早于立案", "", async it =>
                 await ExtendDecision.FindDecisionClock(it.Work) is { } clock && it.Request.From < clock.StartOn
-                    ? $"第一天应在立案（{BeijingTime.InChinese(clock.StartOn)}）之后、今天之前。"
+                    ? $"起始日不得早于立案日期（{BeijingTime.InChinese(clock.StartOn)}），不得晚于今天。"
                     : null
             )
             {
                 Field = "from",
             },
-            new("pause-day", "最后一天不早于第一天", "", it => it.Request.Until < it.Request.From, "最后一天不能早于第一天，也不能晚于今天。")
+            new("pause-day", "最后一天不早于第一天", "", it => it.Request.Until < it.Request.From, "截止日不能早于起始日，也不能晚于今天。")
             {
                 Field = "until",
             },
@@ -66,7 +67,7 @@ internal sealed class PauseDecision(CaseServices services) : CaseAction<PauseDec
                 (await ExtendDecision.FindDecisionClock(it.Work))!.Pauses.Exists(pause =>
                     pause.Until is null && pause.ReasonCode == ToReasonCode(it.Request.Ground)
                 )
-                    ? $"上一次{it.Request.Ground.InChinese()}还没有结束，请先登记它的结束。"
+                    ? $"上一次{it.Request.Ground.InChinese()}尚未结束，请先登记其结束日期。"
                     : null
             )
             {

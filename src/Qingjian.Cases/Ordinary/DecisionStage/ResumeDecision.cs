@@ -8,7 +8,7 @@ internal sealed class ResumeDecision(CaseServices services) : CaseAction<ResumeD
     internal sealed record Request(
         long Version,
         [FormField("事由")] TimeNotCounted Ground,
-        [FormField("不计入的最后一天", Hint = "收到报告、公告期满或者送达的那一天。", NotFuture = true, Code = "pause-day")] DateOnly Until
+        [FormField("不计入期间的截止日", Hint = "收到报告、公告期满或送达的日期。", NotFuture = true, Code = "pause-day")] DateOnly Until
     ) : IRequest;
 
     protected override async Task<bool> IsOffered(CaseWork work) => (await ListOpenPauses(work)).Count > 0;
@@ -25,7 +25,7 @@ internal sealed class ResumeDecision(CaseServices services) : CaseAction<ResumeD
             },
             new("pause-day", "最后一天不早于第一天", "", async it =>
                 await FindOpenPause(it) is { } pause && it.Request.Until < pause.From
-                    ? $"最后一天应在{BeijingTime.InChinese(pause.From)}之后、今天之前。"
+                    ? $"截止日不得早于{BeijingTime.InChinese(pause.From)}，不得晚于今天。"
                     : null
             )
             {

@@ -18,7 +18,7 @@ internal sealed class EndorseFiling(CaseServices services) : CaseAction<EndorseF
         caseFile.Filing.Unit?.Standing is null or UnitStanding.Asked or UnitStanding.NoPost or UnitStanding.Reviewer || UnitOpinion.IsOwedAfterFiling(caseFile);
 
     public static readonly Rule<CaseWork> OpinionAwaited = new("unit-opinion", "立案在等待机构意见", "", it => AwaitsOpinion(it.Case) ? null
-        : it.Case.Filing.Unit!.IsPending() ? "本案已经退回承办人，请等他重新提请。"
+        : it.Case.Filing.Unit!.IsPending() ? "本案已经退回承办人，请等待其重新提请。"
         : "本案已有机构意见。") { Hides = true };
 
     protected override Rule<CaseWork>[] Rules => [OpinionAwaited];

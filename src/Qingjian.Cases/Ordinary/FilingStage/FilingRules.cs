@@ -9,7 +9,7 @@ internal static class FilingRules
 {
     public static readonly Rule<FilingConditions> Conditions = new(
         "filing-conditions",
-        "有初步证据，依法应当或者可以处罚，属于本机关管辖，未超过追责期限",
+        "有初步证据，依法应当或可以处罚，属于本机关管辖，未超过追责期限",
         "生态环境行政处罚办法第十九条",
         it => DescribeMissing(it) is { Length: > 0 } missing ? $"立案须同时具备四项条件，尚缺：{missing}。不具备的应当不予立案。" : null
     )
@@ -36,7 +36,7 @@ internal static class FilingRules
     public static readonly Rule<(string? Outside, string? Ground)> InOwnArea = new(Jurisdiction.Code, Jurisdiction.Condition, Jurisdiction.Article, it =>
         it.Outside is null || Jurisdiction.NamesDocument(it.Ground)
             ? null
-            : $"{it.Outside}请把线索移送发生地的生态环境部门；如上级已指定管辖或另有规定，请在“{Jurisdiction.Label}”中填写文号或条款。"
+            : $"{it.Outside}请将线索移送发生地的生态环境部门；如上级已指定管辖或另有规定，请在“{Jurisdiction.Label}”中填写文号或条款。"
     )
     {
         Field = "jurisdiction",
@@ -98,7 +98,7 @@ internal sealed record NamedOfficers(
                 ? $"{officer.Name}所在的{officer.OrganisationName}受委托的权限是“{officer.Entrustment!.Power.InChinese()}”，不能办理本案。请另选人员。"
                 : null
         ),
-        new("withdrawal", "两人都没有申报对当事人回避", "行政处罚法第四十三条", async it =>
+        new("withdrawal", "两人都未申报对当事人回避", "行政处罚法第四十三条", async it =>
             await it.Db.LoadRecusalReasons(it.EnterpriseId, it.Stop) is var recused
             && (await it.LoadOfficers()).Find(each => recused.ContainsKey(each.PersonId)) is { } recusedOfficer
                 ? $"{recusedOfficer.Name}已申报对当事人回避，不能承办本案。请另选承办人。"

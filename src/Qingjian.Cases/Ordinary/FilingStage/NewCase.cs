@@ -53,11 +53,11 @@ internal sealed class NewCase(MattersDb db, CausePicks picks, CaseLaw law)
         {
             var candidates = law.ListCandidates(one.CauseCode, one.ActTo, db.Today);
             if (candidates.FirstOrDefault(each => each.Key == request.BasisKey) is not { } chosen)
-                return Refusal.OfField("no-candidate", "basisKey", "所选档次不属于这个案由，或者在行为终了日不适用，请重新选择。");
+                return Refusal.OfField("no-candidate", "basisKey", "所选档次不属于该案由，或在行为终了日不适用，请重新选择。");
             var basis = new LawChoice(chosen, candidates, "按立案的案由确定，适用行为发生时的法律。", db.Caller.Name, db.Now);
             var applied = law.ApplyBasis(caseFile, one with { Law = basis }, db.Today, ImposedPenalty.Unknown);
             if (BasisRules.FitsParty.CheckNow(applied) is { } partyRefusal)
-                return Refusal.OfField(partyRefusal.Code, "basisKey", "所选档次不适用于这一类当事人，请改选档次，或者核对当事人类别。");
+                return Refusal.OfField(partyRefusal.Code, "basisKey", "所选档次不适用于该类当事人，请改选档次，或核对当事人类别。");
             openBasisNote = applied.Foreign ?? applied.Unassigned?.Message ?? ExplainOpenBasis(applied);
             one = one with
             {

@@ -23,7 +23,7 @@ internal sealed class ProposeFiling(
     FileStore files
 ) : ICaseStep
 {
-    public static readonly Refusal NoAgency = Refusal.Of("no-agency", "没有找到本区域的执法机关，请先在“机构”中登记生态环境局。");
+    public static readonly Refusal NoAgency = Refusal.Of("no-agency", "未找到本区域的执法机关，请先在“机构”中登记生态环境局。");
 
     /// <param name="CauseCode">V-code of the catalogue, or <c>typed</c> with a typed basis.</param>
     /// <param name="Conditions">The four conditions of art 19.</param>

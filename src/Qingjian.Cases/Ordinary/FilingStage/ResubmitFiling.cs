@@ -36,7 +36,7 @@ internal sealed class ResubmitFiling(CaseServices services, CausePicks picks, Ca
 
     protected override Rule<CaseWork>[] Rules =>
         [
-            new("unit-opinion", "本案被承办机构负责人退回", "", it => it.Case.Filing.Unit?.Standing != UnitStanding.SentBack, "本案没有被退回，不必重新提请。")
+            new("unit-opinion", "本案被承办机构负责人退回", "", it => it.Case.Filing.Unit?.Standing != UnitStanding.SentBack, "本案未被退回，不必重新提请。")
             {
                 Hides = true,
             },

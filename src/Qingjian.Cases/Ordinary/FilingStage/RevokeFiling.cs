@@ -27,7 +27,7 @@ internal sealed class RevokeFiling(CaseServices services, ICrimeHints hints) : C
 {
     internal sealed record Request(
         long Version,
-        [FormField("不符合的立案条件", Hint = "四项条件都仍然具备的，不能撤销立案；情节轻微的，应当决定不予处罚")] FailedCondition? Failed,
+        [FormField("不符合的立案条件", Hint = "四项条件均仍具备的，不能撤销立案；情节轻微的，应当决定不予处罚")] FailedCondition? Failed,
         [FormField("理由", MaxLength = FormFieldAttribute.Paragraphs)] string Reason
     ) : IRequest, IHasReason
     {
@@ -48,7 +48,7 @@ internal sealed class RevokeFiling(CaseServices services, ICrimeHints hints) : C
                 "以超过追责期限为由的，案卷记载的日期确已超过",
                 "行政处罚法第三十六条",
                 it => it.Request.Failed == FailedCondition.TimeBarred && it.Case.Violations().Any(one => it.Work.Law.CheckLimitation(one) is null),
-                "按案卷记载的行为终了日和发现日，本案没有超过追责期限。日期有误的，请承办人先重新“认定违法事实”。"
+                "按案卷记载的行为终了日和发现日，本案未超过追责期限。如日期有误，请承办人先重新“认定违法事实”。"
             )
             {
                 Field = "failed",

@@ -100,7 +100,7 @@ internal sealed class UnitHeads(IPostHolders holders)
             "承办机构负责人已经对立案签署意见",
             "",
             async it => it.Case.Decision is null ? (await ResolveForEndorsement(it))?.IsPending() == true : it.Case.Filing.Unit?.IsPending() == true,
-            "承办机构负责人还没有对立案签署意见。案件已在他的待办中，签署后才能继续办理。"
+            "承办机构负责人尚未对立案签署意见。案件已在其待办中，签署后才能继续办理。"
         )
         {
             MustKeepHolding = true,

@@ -28,7 +28,7 @@ internal sealed class CaseInterview : SubProcedure, IStateful<InterviewState>
     /// <summary>The code on the pages of its sheet, which tells them from an earlier print; null while it is a draft.</summary>
     public string? BuildSheetCode() => Sheet is null ? null : $"{LooseSheet.InterviewKind}-{Id}-{LooseSheet.Digest(PaperContent.FromJson(Sheet))[..12]}";
 
-    public override string? DescribeClosingBlocker() => NextStep() is null ? null : "把询问笔录入卷或者作废";
+    public override string? DescribeClosingBlocker() => NextStep() is null ? null : "将询问笔录入卷或作废";
 
     public override InboxSummary DescribeForInbox() =>
         new(
@@ -103,7 +103,7 @@ internal enum InterviewState
 /// <summary>Decides which kind of evidence the interviewee's answers are (办法30 art 26).</summary>
 internal enum InterviewedAs
 {
-    [Label("当事人，或者其法定代表人、负责人、受委托人")]
+    [Label("当事人，或其法定代表人、负责人、受委托人")]
     Party,
 
     [Label("证人")]

@@ -8,9 +8,9 @@ internal sealed class FileInterview(CaseServices services) : SubProcedureAction<
 {
     internal sealed record Request(
         long Version,
-        [FormField("签名的笔录", Hint = "最好扫描成一个文件；逐页拍照的，按页序上传")] IReadOnlyList<string> FileIds,
+        [FormField("签名的笔录", Hint = "建议扫描成一个文件；逐页拍照的，按页序上传")] IReadOnlyList<string> FileIds,
         [FormField("证明内容", MaxLength = 500, Hint = "写入告知书和决定书的证据清单", From = InterviewFact.Proves)] string Proves,
-        [FormField("被询问人拒绝签名的情况", Optional = true, MaxLength = 500, Hint = "拒绝签名的才填：理由和见证人或者录像，并在笔录上注明")]
+        [FormField("被询问人拒绝签名的情况", Optional = true, MaxLength = 500, Hint = "拒绝签名时填写：理由和见证人或录像，并在笔录上注明")]
             string? Refused = null
     ) : IRequest;
 
@@ -19,7 +19,7 @@ internal sealed class FileInterview(CaseServices services) : SubProcedureAction<
         ?? (
             work.Case.State == CaseState.Investigating
                 ? null
-                : Refusal.Of("case-state", "本案不在调查取证阶段，不能增加证据。需要这份笔录的，请先退回补充调查；不需要的请作废。")
+                : Refusal.Of("case-state", "本案不在调查取证阶段，不能增加证据。如需该笔录，请先退回补充调查；如不需要，请作废。")
         );
 
     protected override async Task<Refusal?> Execute(CaseInterview procedure, Request request, CaseWork work)
@@ -27,7 +27,7 @@ internal sealed class FileInterview(CaseServices services) : SubProcedureAction<
         var (caseFile, ids) = (work.Case, request.FileIds.Distinct().ToList());
         var stored = (await work.Files.Find(ids, work.Cancellation)).ToDictionary(each => each.Id);
         if (stored.Count != ids.Count)
-            return Refusal.OfField("no-file", "fileIds", "有文件没有找到，请重新上传。");
+            return Refusal.OfField("no-file", "fileIds", "部分文件未找到，请重新上传。");
         var existingCount = await work.Db.Set<CaseEvidence>().CountAsync(each => each.CaseId == caseFile.Id, work.Cancellation);
         var refusalNote = UserInput.Optional(request.Refused);
         var name = $"对{procedure.Text.Person}的《调查询问笔录》{(refusalNote is null ? "" : "（被询问人拒绝签名）")}";

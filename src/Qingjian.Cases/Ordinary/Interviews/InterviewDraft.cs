@@ -46,10 +46,10 @@ internal static class InterviewDraft
         db.Caller.IsAmong(interview.Handlers.Split('|')) ? null : Refusal.Of("not-handler", "询问笔录由本案的承办人记录。");
 
     private static Refusal? ValidateText(CaseInterview interview, InterviewText text) =>
-        interview.State != InterviewState.Draft ? Refusal.Of("interview-fixed", "笔录已经定稿。还没有入卷的，可以先“退回修改”。")
+        interview.State != InterviewState.Draft ? Refusal.Of("interview-fixed", "笔录已经定稿。尚未入卷的，可以先“退回修改”。")
         : new[] { text.Person, text.Identity, text.Employer, text.Duty, text.Address, text.Phone, text.Place }.Any(line => line.Length > LongestLine)
             ? Refusal.Of("field-unfit", $"被询问人的情况和地点，每项不超过{LongestLine}个字。")
         : text.Rows.Count > MaxRows || text.Rows.Any(row => Math.Max(row.Asked.Length, row.Answered.Length) > LongestAnswer)
-            ? Refusal.Of("field-unfit", $"一份笔录不超过{MaxRows}问，每问、每答不超过{LongestAnswer}个字。更长的请分开记录。")
+            ? Refusal.Of("field-unfit", $"一份笔录不超过{MaxRows}问，每问、每答不超过{LongestAnswer}个字。如超出，请分开记录。")
         : null;
 }

@@ -56,7 +56,7 @@ internal static class InterviewsModule
                 })
             )
             .AddTrack(StateMachine)
-            .Corrects<CaseInterview>(it => it.CorrectedBy("reopen").NotCorrected("签名入卷的笔录不能改写，需要的请再作一次询问。").WithdrawnBy("drop"));
+            .Corrects<CaseInterview>(it => it.CorrectedBy("reopen").NotCorrected("签名入卷的笔录不能改写，如有需要，请另行询问。").WithdrawnBy("drop"));
 
     public static void MapInterviews(this IEndpointRouteBuilder app)
     {

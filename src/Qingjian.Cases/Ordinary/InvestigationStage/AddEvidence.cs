@@ -15,12 +15,12 @@ internal sealed class AddEvidence(CaseServices services) : CaseAction<AddEvidenc
         [FormField("名称")] string Name,
         [FormField("文件")] string FileId,
         [FormField("提取日期", From = ClockFact.Today)] DateOnly TakenOn,
-        [FormField("提供单位或者个人", From = PartyFact.Name)] string Provider,
+        [FormField("提供单位或个人", From = PartyFact.Name)] string Provider,
         [FormField("证明内容", MaxLength = FormFieldAttribute.Paragraphs)] string Proves,
         [FormField("这是监测报告，结果须告知当事人", Optional = true)] bool MonitoringReport,
         [FormField("结果告知日期", Optional = true, Hint = "已告知的填写；未告知的在证据列表中制作监测结果告知书并送达。")] DateOnly? ResultToldOn,
         long Version,
-        [FormField("证明哪一项", Optional = true, Hint = "营业执照、质控记录等请选明；也可以随后在“对应证据”中逐项勾选。")] ProofPoint? Point = null
+        [FormField("证明哪一项", Optional = true, Hint = "营业执照、质控记录等请选择对应事项；也可以随后在“对应证据”中逐项勾选。")] ProofPoint? Point = null
     ) : IRequest;
 
     protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
@@ -33,7 +33,7 @@ internal sealed class AddEvidence(CaseServices services) : CaseAction<AddEvidenc
                 "告知监测结果的日期在提取日期和今天之间",
                 "",
                 it => it.Request.ResultToldOn > it.Today || it.Request.ResultToldOn < it.Request.TakenOn,
-                "告知监测结果的日期不能早于取得报告的提取日期，也不能晚于今天；尚未告知的请不填。"
+                "告知监测结果的日期不能早于取得报告的提取日期，也不能晚于今天；尚未告知时请留空。"
             )
             {
                 Field = "resultToldOn",
@@ -47,7 +47,7 @@ internal sealed class AddEvidence(CaseServices services) : CaseAction<AddEvidenc
     {
         var caseFile = work.Case;
         if (await work.Files.Find([request.FileId], work.Cancellation) is not [var stored])
-            return Refusal.OfField("no-file", "fileId", "没有找到证据文件，请重新上传。");
+            return Refusal.OfField("no-file", "fileId", "未找到证据文件，请重新上传。");
 
         var ordinal = await work.Db.Set<CaseEvidence>().CountAsync(e => e.CaseId == caseFile.Id, work.Cancellation) + 1;
         var added = work.Db.Add(

@@ -20,7 +20,7 @@ internal sealed class AddViolation(CaseServices services, CaseLaw law, CausePick
         [FormField("违法地点", From = CaseFact.Violation)] string Place,
         [FormField("违法行为起始日")] DateOnly ActFrom,
         [FormField("违法行为终了日", Hint = "法律依据按终了日选取。")] DateOnly ActTo,
-        [FormField("发现日期", Hint = "调查中才发现的，请改为那一天。", From = CaseFact.Violation)] DateOnly FoundOn,
+        [FormField("发现日期", Hint = "如调查中才发现，请改为实际发现日期。", From = CaseFact.Violation)] DateOnly FoundOn,
         [FormField("危害后果", Hint = "决定追责期限的长短。")] HarmDone Harm,
         long Version
     ) : IRequest, IPicksCause

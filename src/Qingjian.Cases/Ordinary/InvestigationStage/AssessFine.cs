@@ -49,9 +49,9 @@ internal sealed class AssessFine(CaseServices services, IDiscretionServices weig
     [
         ResultChanges.NotDisproved.For<WeighingInput>(it => (it.Work.Case, it.One)),
         Liability.NotChild.For<WeighingInput>(it => (it.Work.Case, it.One)),
-        new("no-basis", "这一项违法行为已经选定法律依据", "", it => it.One.Law is null, "请先选定法律依据，再作裁量。"),
+        new("no-basis", "该项违法行为已经选定法律依据", "", it => it.One.Law is null, "请先选定法律依据，再作裁量。"),
         new("no-fine", "所选档次规定了罚款", "", it =>
-            it.One.CarriesNoFine() ? $"{it.One.Law!.Chosen.PenaltyLaw}的这一档没有规定罚款，无须裁量；符合另一档的条件的，请重新选定法律依据。" : null
+            it.One.CarriesNoFine() ? $"{it.One.Law!.Chosen.PenaltyLaw}的该档未规定罚款，无须裁量；符合另一档的条件的，请重新选定法律依据。" : null
         ),
         new("fine-amount", "罚款数额大于零", "", it => it.Ask.Confirmed <= Money.Zero, "罚款数额须大于零；不予罚款的请在调查报告中建议。")
         {
@@ -62,7 +62,7 @@ internal sealed class AssessFine(CaseServices services, IDiscretionServices weig
             "不按裁量表而减轻处罚的，已经认定减轻的情形",
             "行政处罚法第32条，评查细则第12项",
             it => it.MitigatedByHand && !it.Grounds.Exists(each => each.Kind == LeniencyKind.Mitigated),
-            "减轻处罚须有法定理由。不按裁量表计算的，请先在“适用清单事项”中认定减轻的情形和证据。"
+            "减轻处罚须有法定理由。如不按裁量表计算，请先在“适用清单事项”中认定减轻的情形和证据。"
         )
         {
             Field = "adjustment",
@@ -148,7 +148,7 @@ internal sealed class AssessFine(CaseServices services, IDiscretionServices weig
             return refusal;
         var onFile = (await work.LoadEvidence()).Select(each => each.Id).ToHashSet();
         if (!request.Choices.All(choice => choice.EvidenceIds.All(onFile.Contains)))
-            return Refusal.OfField("factor-evidence", "choices", "所选证据不在本案的证据之中，请刷新后再选。");
+            return Refusal.OfField("factor-evidence", "choices", "所选证据不在本案的证据之中，请刷新后重新选择。");
         var outcome = request.TableId is { } id
             ? await AssessByTable(work, one, request, id, CaseGround.FindLargestCut(grounds))
             : await AssessByHand(work, one, request);
@@ -181,13 +181,13 @@ internal sealed class AssessFine(CaseServices services, IDiscretionServices weig
     /// <summary>Why no penalty may be proposed, or null.</summary>
     public static string? CheckNotPardoned(IEnumerable<CaseGround> grounds) =>
         grounds.FirstOrDefault(each => each is { Kind: LeniencyKind.Shall, ItemId: not CaseGround.Unlisted }) is { } ground
-            ? $"本案已认定“{ground.Name}”，依照{ground.Article}不予处罚。条件不成立的，请先撤回该清单事项。"
+            ? $"本案已认定“{ground.Name}”，依照{ground.Article}不予处罚。如条件不成立，请先撤回该清单事项。"
             : null;
 
     private async Task<Outcome<FineAssessment>> AssessByHand(CaseWork work, Violation one, Request request)
     {
         var bindingTable = (await weighing.ListTables(work.Case, one, work.Cancellation)).FirstOrDefault(table => !table.ExampleOnly);
-        var line = bindingTable is null ? "没有适用的裁量表，由办案人员依据法定幅度和情节确定。" : $"没有按《{bindingTable.Rule.Title}》计算，须经集体讨论。";
+        var line = bindingTable is null ? "没有适用的裁量表，由办案人员依据法定幅度和情节确定。" : $"未按《{bindingTable.Rule.Title}》计算，须经集体讨论。";
         var mitigated = request.Adjustment == AdjustmentKind.Mitigated;
         List<string> working = mitigated && bindingTable is null ? [line, "没有裁量表而减轻处罚，须经集体讨论。"] : [line];
         var knownFacts = await weighing.ListKnownFacts(work.Case, one, fromAct: false, work.Cancellation);

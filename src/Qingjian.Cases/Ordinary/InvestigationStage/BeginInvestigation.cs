@@ -15,7 +15,7 @@ internal sealed class BeginInvestigation(CaseServices services) : CaseAction<Beg
                 "两名承办人确认没有应当回避的情形",
                 "生态环境行政处罚办法第六条",
                 it => !it.Request.NoConflict,
-                "请确认两名办案人员均无须回避的情形；有应当回避情形的，请由负责人更换人员。"
+                "请确认两名办案人员均无应当回避的情形；如有应当回避情形，请由负责人更换人员。"
             )
             {
                 Field = "noConflict",

@@ -43,7 +43,7 @@ internal sealed class ChooseBasis(CaseServices services, CaseLaw law, Statutes s
     // An audit or a contract that is found later may show another amount than the one that was named on site.
     private static readonly Rule<(CaseWork Work, decimal? Entered, decimal? Recorded)> BaseAgrees = new(
         "base-contradicted",
-        "罚款基数与现场检查笔录一致，或者另有证据",
+        "罚款基数与现场检查笔录一致，或另有证据",
         "行政处罚法第四十条",
         async it =>
             it is { Entered: { } entered, Recorded: { } recorded }
@@ -70,7 +70,7 @@ internal sealed class ChooseBasis(CaseServices services, CaseLaw law, Statutes s
         HigherFine.RecordReplaced(work, previous, one);
         var candidates = law.ListCandidates(caseFile, one, work.Today);
         if (candidates.FirstOrDefault(c => c.Key == request.Key) is not { } chosen)
-            return Refusal.OfField("no-candidate", "key", "所选依据不在候选之内，请刷新后重新选择。");
+            return Refusal.OfField("no-candidate", "key", "所选依据不在候选范围内，请刷新后重新选择。");
         var recordedBase = RecordFinding.FindFineBase(await findings.ListForViolation(caseFile, one, work.Cancellation), chosen, candidates);
         if (await BaseAgrees.Check((work, request.Counted, recordedBase)) is { } contradiction)
             return contradiction;

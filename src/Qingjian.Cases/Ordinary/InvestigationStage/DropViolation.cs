@@ -22,7 +22,7 @@ internal sealed class DropViolation(CaseServices services, OneFine oneFine) : Ca
                 "不是立案时的那一项违法行为",
                 "",
                 it => it.Request.Violation == 1,
-                "第一项是立案时的违法行为，不能撤回。认定有误的，请“认定违法事实”更正。"
+                "第一项是立案时的违法行为，不能撤回。如认定有误，请“认定违法事实”更正。"
             )
             {
                 Field = "violation",

@@ -42,7 +42,7 @@ internal sealed class ExcludeEvidence(CaseServices services) : CaseAction<Exclud
                     && await it.Work.LoadEvidence() is var all
                     && all.FirstOrDefault(e => e.Id == it.Request.EvidenceId) is { } piece
                     && (piece.Origin != "verdict" || !all.Any(e => e.MonitoringReport)),
-                "这一理由只用于自动监测数据，且案卷中须有现场监测报告，请先登记报告。"
+                "该理由仅适用于自动监测数据，且案卷中须有现场监测报告，请先登记报告。"
             )
             {
                 Field = "ground",
@@ -53,7 +53,7 @@ internal sealed class ExcludeEvidence(CaseServices services) : CaseAction<Exclud
     {
         var validEvidence = await work.Db.Set<CaseEvidence>().Where(e => e.CaseId == work.Case.Id && e.Excluded == null).ToListAsync(work.Cancellation);
         if (validEvidence.Find(e => e.Id == request.EvidenceId) is not { } piece)
-            return Refusal.OfField("no-evidence", "evidenceId", "没有找到这件证据，或者它已经排除，请刷新后再选。");
+            return Refusal.OfField("no-evidence", "evidenceId", "未找到该证据，或已被排除，请刷新后重新选择。");
         piece.Excluded = $"{request.Ground.InChinese()}：{request.Reason.Trim()}";
         work.Case.EvidenceVersion++;
         work.AddHistory($"排除证据：{piece.Name}", piece.Excluded);

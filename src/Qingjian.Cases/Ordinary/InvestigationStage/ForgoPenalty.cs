@@ -20,7 +20,7 @@ internal sealed class ForgoPenalty(CaseServices services, Mandates mandates) : C
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         if ((await ListOpenMandates(work)).FindAll(each => each.Step == request.Step) is not [_, ..] matching)
-            return Refusal.OfField("not-ordered", "step", "本案没有这一项应当作出而尚未作出的处罚，请刷新后再选。");
+            return Refusal.OfField("not-ordered", "step", "本案没有该项应当作出而尚未作出的处罚，请刷新后重新选择。");
         // A reason that is given before the decision is printed in it, so the head who decides approves it.
         foreach (var mandate in matching)
             work.Forgo(mandate.Step, mandate.Article, request.Reason, awaitsHead: mandate.Act is not null && work.Case.Decision is not null);

@@ -11,7 +11,7 @@ internal static class GradeProof
 
     public static readonly Rule<(FineAssessment Assessment, IReadOnlyList<CaseEvidence> Evidence)> Proven = new(
         "factor-unproven",
-        "与案卷记载不同的裁量档次，有能够证明它的证据",
+        "与案卷记载不同的裁量档次，有能够证明该档次的证据",
         Article,
         it => ListDepartures(it.Assessment).Select(each => CheckEvidence(each.Choice, each.Fact, it.Evidence)).OfType<string>().FirstOrDefault()
     );
@@ -55,7 +55,7 @@ internal static class GradeProof
         var pieces = evidence.Where(piece => choice.EvidenceIds.Contains(piece.Id) && piece.Point != ProofPoint.Party).ToList();
         var conflict = $"“{choice.FactorName}”与案卷不符：案卷记载{choice.Source}。";
         if (fact.Fact == KnownFact.Repeats && !pieces.Exists(ShowsEarlierOffence))
-            return $"{conflict}如另有违法记录，请把当时的决定书登记为书证，并在裁量时选出。";
+            return $"{conflict}如另有违法记录，请将当时的决定书登记为书证，并在裁量时选择。";
         return pieces.Count == 0 ? $"{conflict}所选的证据已被排除，或只证明当事人的身份，请重新“裁量”。" : null;
     }
 

@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Ordinary.InvestigationStage;
 /// <summary>Holds the grounds of leniency against the file as it stands now, and enters those that follow from the party's age.</summary>
 internal sealed class GroundsOnFile(IDiscretionServices weighing)
 {
-    public const string Condition = "案卷的记载不与不予处罚、从轻或者减轻处罚的条件相反",
+    public const string Condition = "案卷的记载不与不予处罚、从轻或减轻处罚的条件相反",
         Article = "行政处罚法第三十条至第三十三条";
 
     private static readonly string[] ItemsThatNeedCorrection = ["minor", "first-offence"];
@@ -23,7 +23,7 @@ internal sealed class GroundsOnFile(IDiscretionServices weighing)
         return item.Contradiction
             ?? (
                 NeedsCorrection(itemId) && work.Case.HasDefiedOrder()
-                    ? $"不符合{item.Article}的条件“及时改正”：责令改正后曾有一次复查时没有改正或者拒绝复查"
+                    ? $"不符合{item.Article}的条件“及时改正”：责令改正后曾有一次复查时没有改正或拒绝复查"
                     : null
             );
     }

@@ -39,11 +39,11 @@ internal static class KnownChoices
         var isMilder = !factor.Options.Any(option => chosen.Exists(choice => choice.OptionId == option.Id) && !option.IsMilderThan(grade));
         return fact.Fact switch
         {
-            KnownFact.Multiple or KnownFact.Decibels or KnownFact.FirstClass => $"{conflict}案卷有误的，请先更正监测结果或者违法事实。",
-            KnownFact.Days => $"{conflict}起止日期有误的，请先“认定违法事实”。",
+            KnownFact.Multiple or KnownFact.Decibels or KnownFact.FirstClass => $"{conflict}如案卷有误，请先更正监测结果或违法事实。",
+            KnownFact.Days => $"{conflict}如起止日期有误，请先“认定违法事实”。",
             KnownFact.Repeats or KnownFact.Complaints when isMilder => conflict,
             // The bureau may know more than this program does about the other facts.
-            _ => chosen.Exists(choice => choice.EvidenceIds.Count > 0) ? null : $"{conflict}另有证据的，请在这一项旁边选出证据。",
+            _ => chosen.Exists(choice => choice.EvidenceIds.Count > 0) ? null : $"{conflict}如另有证据，请在该项旁选择证据。",
         };
     }
 }

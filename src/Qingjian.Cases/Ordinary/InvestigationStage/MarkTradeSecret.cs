@@ -19,7 +19,7 @@ internal sealed class MarkTradeSecret(CaseServices services) : CaseAction<MarkTr
     {
         var pieces = work.Db.Set<CaseEvidence>().Where(each => each.CaseId == work.Case.Id && each.FileId != null);
         if (await pieces.SingleOrDefaultAsync(each => each.Id == request.EvidenceId, work.Cancellation) is not { } piece)
-            return Refusal.OfField("no-evidence", "evidenceId", "未找到该证据的文件，请刷新后再选。");
+            return Refusal.OfField("no-evidence", "evidenceId", "未找到该证据的文件，请刷新后重新选择。");
         piece.TradeSecret = request.Lifted ? null : request.Reason.Trim();
         work.AddHistory($"{(request.Lifted ? "取消" : "")}标记商业秘密：{piece.Name}");
         return null;

@@ -51,7 +51,7 @@ internal sealed class OrderRectification(CaseServices services, CaseLaw law, Quo
                 "取得监测报告的日期在违法行为发生之后，不晚于今天",
                 "",
                 it => it.Request.ReportOn > it.Today || it.Request.ReportOn < it.Case.Violations().Min(one => one.ActFrom),
-                "取得监测报告的日期应在违法行为发生之后、今天之前。"
+                "取得监测报告的日期不得早于违法行为发生之日，不得晚于今天。"
             )
             {
                 Field = "reportOn",

@@ -24,7 +24,7 @@ internal static class OrderRevocation
         var caseFile = work.Case;
         var dailyFineCases = await work.Db.Set<Case>().AsNoTracking().Where(each => each.OriginalId == caseFile.Id).ToListAsync(work.Cancellation);
         if (dailyFineCases.Exists(each => IsInForce(each) && each.Daily!.Stretches.Any(days => days.PaperId == paperId)))
-            return Refusal.Of("order-fined", "已经依据这份决定提请按日连续处罚。请先撤销该案的立案或者决定。");
+            return Refusal.Of("order-fined", "已经依据该决定提请按日连续处罚。请先撤销该案的立案或决定。");
         if (caseFile.Rectification?.PaperId == paperId)
             await work.EndClock(SiteOrder.Clock, "决定已撤销");
         var remainingOrders = caseFile.Orders().FindAll(order => order.PaperId != paperId);

@@ -18,7 +18,7 @@ internal static partial class PardonDoubts
             if (pardons.Count == 0)
                 return caseFile.PrefixViolation(one.Number, "承办人没有在“适用清单事项”中逐项查实不予处罚的条件");
             if (ConcealmentPattern.IsMatch(one.CauseName) && !pardons.Exists(each => Liability.IsPersonal(each.ItemId)))
-                return caseFile.PrefixViolation(one.Number, "本案是逃避监管或者弄虚作假的行为");
+                return caseFile.PrefixViolation(one.Number, "本案是逃避监管或弄虚作假的行为");
         }
         return null;
     }

@@ -52,7 +52,7 @@ internal sealed class RecordReinspection(CaseServices services, FileStore files)
                 "复查日期在送达之后，不晚于今天",
                 "",
                 it => it.Request.On < it.Case.Rectification!.ServedOn || it.Request.On > it.Today,
-                "复查日期应在送达之后、今天之前。"
+                "复查日期不得早于送达日期，不得晚于今天。"
             )
             {
                 Field = "on",
@@ -80,7 +80,7 @@ internal sealed class RecordReinspection(CaseServices services, FileStore files)
     {
         var sheets = await files.Find([.. ids], work.Cancellation);
         if (sheets.Count != ids.Distinct().Count())
-            return Refusal.OfField("no-file", "fileIds", "有复查笔录没有找到，请重新上传。");
+            return Refusal.OfField("no-file", "fileIds", "部分复查笔录未找到，请重新上传。");
         await AddAsEvidence(work, sheets, request.On, request.Finding);
         return null;
     }

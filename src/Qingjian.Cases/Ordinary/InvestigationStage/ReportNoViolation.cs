@@ -13,11 +13,7 @@ internal sealed class ReportNoViolation(CaseServices services, PenaltyRules pena
     internal sealed record Request(
         long Version,
         [FormField("调查经过", MaxLength = FormFieldAttribute.Paragraphs, From = ReportFact.Course)] string Course,
-        [FormField(
-            "违法事实不能成立的理由",
-            MaxLength = FormFieldAttribute.Paragraphs,
-            Hint = "写明查明的情况，或者欠缺的证据；写入调查报告和不予处罚决定书。"
-        )]
+        [FormField("违法事实不能成立的理由", MaxLength = FormFieldAttribute.Paragraphs, Hint = "写明查明的情况，或欠缺的证据；写入调查报告和不予处罚决定书。")]
             string Conclusion
     ) : IRequest;
 
@@ -28,10 +24,10 @@ internal sealed class ReportNoViolation(CaseServices services, PenaltyRules pena
             .. CaseRules.Officers,
             new(
                 "ground-contradicted",
-                "没有认定以违法为前提的不予处罚、从轻或者减轻情形",
+                "没有认定以违法为前提的不予处罚、从轻或减轻情形",
                 "行政处罚法第五十七条",
                 async it => (await CaseGround.ListGrounds(it)).Exists(PardonDoubts.PresumesViolation),
-                "本案已适用的清单事项以违法行为成立为前提。违法事实不能成立的，请先撤回该清单事项。"
+                "本案已适用的清单事项以违法行为成立为前提。如违法事实不能成立，请先撤回该清单事项。"
             ),
             CaseRules.RequireNoOpenHint(hints),
         ];

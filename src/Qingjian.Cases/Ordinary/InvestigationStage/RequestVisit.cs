@@ -17,7 +17,7 @@ internal sealed class RequestVisit(CaseServices services, MakeTask maker) : Case
         [
             CaseRules.Handler,
             new("visit-out", "上一次申请的检查已经反馈", "", async it =>
-                await ListPendingVisits(it) is [var visit, ..] ? $"任务{visit.TaskNumber}还没有反馈，请等它完成后再申请。" : null
+                await ListPendingVisits(it) is [var visit, ..] ? $"任务{visit.TaskNumber}尚未反馈，请待其完成后再申请。" : null
             ),
         ];
 
@@ -28,7 +28,7 @@ internal sealed class RequestVisit(CaseServices services, MakeTask maker) : Case
                 "补充调查在调查终结以前进行",
                 "生态环境行政处罚办法第四十条",
                 it => it.Request.Purpose == VisitPurpose.Supplement && it.Case.State is not (CaseState.Filed or CaseState.Investigating),
-                "调查已经终结；需要补充调查的，请先退回补充调查。"
+                "调查已经终结；如需补充调查，请先退回补充调查。"
             )
             {
                 Field = "purpose",

@@ -24,7 +24,10 @@ internal sealed class ReviewMonitor(CaseServices services) : CaseAction<ReviewMo
         [FormField("法制和技术审核（验收）文件", Example = "名称、文号和日期；没有的写“无”")] string Document,
         [FormField("设备经过审核，符合标准、设置合理、标志明显")] bool Conforms,
         [FormField("设置地点已向社会公布")] bool Published,
-        [FormField("记录真实、清晰、完整、准确", Hint = "三项都要打开才算通过；有一项关着，自动监测数据和监控录像就不再作为本案证据。填错了可以重新审核。")]
+        [FormField(
+            "记录真实、清晰、完整、准确",
+            Hint = "三项均选中方为通过；任一项未选中，自动监测数据和监控录像即不再作为本案证据。如填写有误，可以重新审核。"
+        )]
             bool Faithful
     ) : IRequest;
 
@@ -47,7 +50,7 @@ internal sealed class ReviewMonitor(CaseServices services) : CaseAction<ReviewMo
     {
         (bool Holds, string Fault)[] items =
         [
-            (request.Conforms, "设备未经审核或者不符合要求"),
+            (request.Conforms, "设备未经审核或不符合要求"),
             (request.Published, "设置地点未公布"),
             (request.Faithful, "记录不符合要求"),
         ];

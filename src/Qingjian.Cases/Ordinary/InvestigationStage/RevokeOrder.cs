@@ -9,8 +9,8 @@ internal sealed class RevokeOrder(CaseServices services) : PaperAction<RevokeOrd
     internal sealed record Request(
         long Version,
         [FormField("撤销的机关", Usual = UndoneBy.Agency)] UndoneBy By,
-        [FormField("理由", MaxLength = 1000, Hint = "写入文书；被复议机关或者法院撤销的，写明其文书的名称和文号")] string Reason,
-        [FormField("复议决定书或者判决书", Optional = true)] IReadOnlyList<string>? FileIds = null
+        [FormField("理由", MaxLength = 1000, Hint = "写入文书；被复议机关或法院撤销的，写明其文书的名称和文号")] string Reason,
+        [FormField("复议决定书或判决书", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest, IHasReason;
 
     protected override Rule<CaseWork>[] PaperRules =>
@@ -20,7 +20,7 @@ internal sealed class RevokeOrder(CaseServices services) : PaperAction<RevokeOrd
                 "是本案作出、已经送达的责令改正决定",
                 "",
                 it => !it.Case.Orders().Exists(order => order.PaperId == it.Sheet.Id && order is { ServedOn: not null, SiteOrderId: null }),
-                "只有本案作出、已经送达的责令改正决定才能在这里撤销。尚未送达的，请作废；现场作出的，请在该决定的页面撤销。"
+                "只有本案作出、已经送达的责令改正决定才能在此处撤销。如尚未送达，请作废；如系现场作出，请在该决定的页面撤销。"
             ),
         ];
 
@@ -28,10 +28,10 @@ internal sealed class RevokeOrder(CaseServices services) : PaperAction<RevokeOrd
         [
             new(
                 "no-file",
-                "被复议机关或者法院撤销的，附有其文书",
+                "被复议机关或法院撤销的，附有其文书",
                 "",
                 it => it.Request is { By: not UndoneBy.Agency, FileIds: null or [] },
-                "请上传复议决定书或者判决书。"
+                "请上传复议决定书或判决书。"
             )
             {
                 Field = "fileIds",

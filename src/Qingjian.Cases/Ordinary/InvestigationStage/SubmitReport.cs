@@ -37,7 +37,7 @@ internal sealed class SubmitReport(
         [FormField("案情疑难复杂，涉及多个法律关系（须法制审核）", Optional = true, From = ReportFact.Returned)] bool Complex,
         [FormField("涉及重大公共利益（须法制审核）", Optional = true, From = ReportFact.Returned)] bool PublicInterest,
         long Version,
-        [FormField("警告或者其他种类的依据", Optional = true, Hint = "所选档次没有规定该种类，须另有依据，例如“某法第10条第1款”。", From = ReportFact.Returned)]
+        [FormField("警告或其他种类的依据", Optional = true, Hint = "所选档次未规定该种类，须另有依据，例如“某法第10条第1款”。", From = ReportFact.Returned)]
             string? OtherBasis = null
     ) : IRequest
     {
@@ -72,7 +72,7 @@ internal sealed class SubmitReport(
         public string? Goods { get; init; }
 
         /// <inheritdoc cref="Penalty.Licence"/>
-        [FormField("暂扣或者吊销的证件", Optional = true, Code = "licence", Hint = "写明名称和编号；写入告知书和决定书。", From = ReportFact.Returned)]
+        [FormField("暂扣或吊销的证件", Optional = true, Code = "licence", Hint = "写明名称和编号；写入告知书和决定书。", From = ReportFact.Returned)]
         public string? Licence { get; init; }
 
         /// <inheritdoc cref="Penalty.Period"/>
@@ -124,7 +124,7 @@ internal sealed class SubmitReport(
         public string? ReviewRule { get; init; }
 
         /// <inheritdoc cref="Report.Ended"/>
-        [FormField("违法行为已经改正或者终止，没有需要改正的事项", Optional = true, Hint = "勾选的，决定书不再责令改正。", From = ReportFact.Returned)]
+        [FormField("违法行为已经改正或终止，没有需要改正的事项", Optional = true, Hint = "勾选的，决定书不再责令改正。", From = ReportFact.Returned)]
         public bool Ended { get; init; }
 
         [FormField(PartyStanding.Label, Optional = true, From = PartyFact.Status)]
@@ -144,7 +144,7 @@ internal sealed class SubmitReport(
             RecusalRules.SiteRequestsEntered,
             new("visit-out", "补充调查的任务已经反馈", "生态环境行政处罚办法第三十七条", async it =>
                 (await RequestVisit.ListPendingVisits(it)).FirstOrDefault(each => each.Purpose == VisitPurpose.Supplement) is { } visit
-                    ? $"补充调查的任务{visit.TaskNumber}还没有反馈，调查尚未终结；不再需要的，请先排除该任务。"
+                    ? $"补充调查的任务{visit.TaskNumber}尚未反馈，调查尚未终结；如不再需要，请先排除该任务。"
                     : null
             ),
             .. CaseRules.Investigated,
@@ -155,7 +155,7 @@ internal sealed class SubmitReport(
                 it =>
                     it.Case.Results is not null
                     && it.Case.Violations().Any(one => one.CauseCode == RivalCauses.OverPermit && !one.Facts.Contains("许可", StringComparison.Ordinal)),
-                "案由是超过排污许可证规定排放，违法事实却没有提到许可证。请查看许可证，在违法事实中写明许可排放浓度；许可证没有载明的，请改选超标排放的依据。"
+                "案由是超过排污许可证规定排放，违法事实却未提到许可证。请查看许可证，在违法事实中写明许可排放浓度；如许可证未载明，请改选超标排放的依据。"
             ),
             new(
                 "daily-unproven",
@@ -168,7 +168,7 @@ internal sealed class SubmitReport(
             CaseRules.BasisCurrent,
             new("basis-stale", "案由、行为日期和依据目录在选定依据以后没有变更", "", it =>
                 it.Case.Violations().FirstOrDefault(one => !law.IsBasisValid(one, it.Today)) is { } stale
-                    ? it.Case.PrefixViolation(stale.Number, "案由、行为日期或者依据目录已经变更，请重新选定法律依据。")
+                    ? it.Case.PrefixViolation(stale.Number, "案由、行为日期或依据目录已经变更，请重新选定法律依据。")
                     : null
             ),
             PenaltyRules.MonitorReviewed,
@@ -184,7 +184,7 @@ internal sealed class SubmitReport(
             {
                 Field = "withFine",
             },
-            new("seizure-owed", "应当查封、扣押的，已经提请或者写明理由", "查封扣押办法第四条", async it =>
+            new("seizure-owed", "应当查封、扣押的，已经提请或写明理由", "查封扣押办法第四条", async it =>
                 it.Request is { Warning: false, WithFine: false, Other.Count: 0 }
                     ? null
                     : mandates.ListOpen(it.Case, await it.Work.SubProcedures(), it.Today).FirstOrDefault(each => each.BeforeReport)?.Why
@@ -195,7 +195,7 @@ internal sealed class SubmitReport(
                 )
             ),
             new("penalty-kind", "处罚种类是法定的", "行政处罚法第九条", it =>
-                PenaltyKinds.FindUnknownKind(it.Request.Other) is { } unknown ? $"没有“{unknown}”这种处罚种类，请从列表中选择。" : null
+                PenaltyKinds.FindUnknownKind(it.Request.Other) is { } unknown ? $"没有处罚种类“{unknown}”，请从列表中选择。" : null
             )
             {
                 Field = "other",
@@ -221,10 +221,10 @@ internal sealed class SubmitReport(
         [
             .. penalties.Content.Select(rule => rule.Field == "fine" ? rule with { Field = "withFine" } : rule),
             .. PenaltyRules.Particulars,
-            new("penalty-condition", "另有条件或者须由其他机关决定的处罚种类，写明了依据", "", it =>
+            new("penalty-condition", "另有条件或须由其他机关决定的处罚种类，写明了依据", "", it =>
                 ListUncitedKinds(it) is [_, ..] uncitedKinds && ListUnprovidedKinds(it).Count == 0
-                    ? $"{CaseText.CiteBasis(it.Case.PunishedViolations(it.Penalty))}规定的{string.Join("、", uncitedKinds)}另有条件，或者不由本机关自行决定。条件成立的，请在“选定法律依据”中认定；"
-                        + "须报政府批准或者由其他机关决定的，请在作出决定后“移送其他机关”；已经批准或者本机关就是有权机关的，请写明所依据的条款。"
+                    ? $"{CaseText.CiteBasis(it.Case.PunishedViolations(it.Penalty))}规定的{string.Join("、", uncitedKinds)}另有条件，或不由本机关自行决定。如条件成立，请在“选定法律依据”中认定；"
+                        + "如须报政府批准或由其他机关决定，请在作出决定后“移送其他机关”；已经批准或本机关即为有权机关的，请填写所依据的条款。"
                     : null
             )
             {
@@ -232,8 +232,8 @@ internal sealed class SubmitReport(
             },
             new("penalty-basis", "每一种处罚都有条款规定", "行政处罚法第四条", it =>
                 ListUncitedKinds(it) is [_, ..]
-                    ? $"所选依据{CaseText.CiteBasis(it.Case.PunishedViolations(it.Penalty))}没有规定{string.Join("、", ListUnprovidedKinds(it))}。"
-                        + "确有其他条款规定的，请写明法律名称和条款，例如“某法第10条第1款”；没有的，请取消勾选。"
+                    ? $"所选依据{CaseText.CiteBasis(it.Case.PunishedViolations(it.Penalty))}未规定{string.Join("、", ListUnprovidedKinds(it))}。"
+                        + "如确有其他条款规定，请填写法律名称和条款，例如“某法第10条第1款”；如没有，请取消勾选。"
                     : null
             )
             {
@@ -244,7 +244,7 @@ internal sealed class SubmitReport(
                 "条文允许择一的，才改报其他机关",
                 "",
                 it => it.Penalty.Instead && (it.Penalty.IsNone() || OrderedPenalties.ListReplacedKinds(law, it.Case, it.Penalty, it.Work.Today).Count == 0),
-                "所选依据和已认定的情形下，没有可以择一改报其他机关的处罚，请取消勾选。"
+                "所选依据和已认定的情形下，没有可择一改报其他机关的处罚，请取消勾选。"
             )
             {
                 Field = "instead",

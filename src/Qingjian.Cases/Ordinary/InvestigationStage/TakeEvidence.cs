@@ -15,7 +15,7 @@ internal sealed class TakeEvidence(CaseServices services, Holdings holdings) : C
         var caseFile = work.Case;
         var ticked = (await holdings.ListUntaken(caseFile, work.Cancellation)).FindAll(each => request.Ids.Contains(each.Id));
         if (ticked.Count < request.Ids.Distinct().Count())
-            return Refusal.OfField("no-holding", "ids", "有材料不属于本案的当事人，或者已经在案卷中，请刷新后再选。");
+            return Refusal.OfField("no-holding", "ids", "部分材料不属于本案的当事人，或已经在案卷中，请刷新后重新选择。");
         List<EvidencePiece> pieces = [];
         foreach (var holding in ticked)
             pieces.AddRange(await holding.LoadPieces());

@@ -24,7 +24,7 @@ internal sealed class TellResult(CaseServices services) : CaseAction<TellResult.
                 "是本案的监测报告或鉴定意见",
                 "",
                 it => (it.Part as CaseEvidence)?.HasResultToTell() != true,
-                "没有找到这份监测报告，请刷新后再选。"
+                "未找到该监测报告，请刷新后重新选择。"
             )
             {
                 Field = "evidenceId",
@@ -35,12 +35,12 @@ internal sealed class TellResult(CaseServices services) : CaseAction<TellResult.
                 "不是本局样品的报告",
                 "",
                 it => it.Part is CaseEvidence { Origin: "report" } && it.Case.Party.Post is null,
-                "这份报告的结果请在样品的页面上告知，案卷随之记录。"
+                "该报告的结果请在样品的页面上告知，案卷随之记录。"
             )
             {
                 Hides = true,
             },
-            new("result-told", "结果还没有告知", "", it =>
+            new("result-told", "结果尚未告知", "", it =>
                 it.Part is CaseEvidence { ResultToldOn: { } told } evidence
                     ? $"监测报告“{evidence.Name}”的结果已于{BeijingTime.InChinese(told)}告知当事人。"
                     : null
@@ -50,12 +50,12 @@ internal sealed class TellResult(CaseServices services) : CaseAction<TellResult.
             },
             new(
                 "notice-made",
-                "还没有制作告知书",
+                "尚未制作告知书",
                 "",
                 async it =>
                     it.Part is CaseEvidence { NoticePaperId: { } made }
                     && await it.Db.Set<Paper>().AnyAsync(p => p.Id == made && p.CancelledReason == null, it.Cancellation),
-                "监测结果告知书已经制作，请在“文书”中登记送达；有误的请先作废再重新制作。"
+                "监测结果告知书已经制作，请在“文书”中登记送达；如有误，请先作废再重新制作。"
             ),
         ];
 

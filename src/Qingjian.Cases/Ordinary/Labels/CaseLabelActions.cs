@@ -88,11 +88,11 @@ internal static class CaseLabelActions
         var fault =
             FormFields.Validate(form) is { } missing ? missing
             : name.Contains(',') ? Refusal.OfField("label-comma", "name", "标签名称中不能有逗号。")
-            : form.Rule == new CaseRule() ? Refusal.OfField("label-empty", "rule", "请至少设置一个条件，否则所有案件都会带上这个标签。")
-            : form.Rule.Q?.Length > 200 ? Refusal.OfField("label-words", "rule", "条件中的关键词太长，请只写几个词。")
-            : form.Rule.Label?.Split(',').Contains(name) == true ? Refusal.OfField("label-self", "rule", "条件中不能有这个标签自己。")
-            : await db.Set<CaseLabel>().AnyAsync(l => l.Name == name, ct) ? Refusal.OfField("label-double", "name", $"已有标签“{name}”，请换一个名称。")
-            : await db.Set<CaseLabel>().CountAsync(ct) >= MaxLabels ? Refusal.Of("label-many", $"标签最多{MaxLabels}个，请先删除不用的。")
+            : form.Rule == new CaseRule() ? Refusal.OfField("label-empty", "rule", "请至少设置一个条件，否则所有案件均会带有该标签。")
+            : form.Rule.Q?.Length > 200 ? Refusal.OfField("label-words", "rule", "条件中的关键词过长，请精简。")
+            : form.Rule.Label?.Split(',').Contains(name) == true ? Refusal.OfField("label-self", "rule", "条件中不能包含该标签自身。")
+            : await db.Set<CaseLabel>().AnyAsync(l => l.Name == name, ct) ? Refusal.OfField("label-double", "name", $"已有标签“{name}”，请更换名称。")
+            : await db.Set<CaseLabel>().CountAsync(ct) >= MaxLabels ? Refusal.Of("label-many", $"标签最多{MaxLabels}个，请先删除不再使用的。")
             : null;
         if (fault is not null)
             return fault;

@@ -46,7 +46,7 @@ internal static class BasisRules
         MustKeepHolding = true,
     };
 
-    public static readonly Rule<AppliedBasis> Assigned = new("power-unrecorded", "处罚权须经当地分工或者授权的，已经登记分工的文件", "行政处罚法第十七条", it =>
+    public static readonly Rule<AppliedBasis> Assigned = new("power-unrecorded", "处罚权须经当地分工或授权的，已经登记分工的文件", "行政处罚法第十七条", it =>
         it.Unassigned
     )
     {
@@ -60,11 +60,11 @@ internal static class BasisRules
         Field = "key",
     };
 
-    public static readonly Rule<AppliedBasis> FitsParty = new("tier-party", "所选档次适用于这一类当事人", "", it =>
+    public static readonly Rule<AppliedBasis> FitsParty = new("tier-party", "所选档次适用于该类当事人", "", it =>
         it.Chosen.FitsParty(it.Party)
             ? null
-            : $"{it.Chosen.PenaltyLaw}的这一档不适用于这一类当事人。它只适用于{string.Join('、', it.Chosen.GetTier().Parties.Select(each => each.InChinese()))}。"
-                + "请在调查阶段改选适用于本案当事人的档次；当事人类别有误的，请先更正当事人信息。"
+            : $"{it.Chosen.PenaltyLaw}的该档不适用于该类当事人，仅适用于{string.Join('、', it.Chosen.GetTier().Parties.Select(each => each.InChinese()))}。"
+                + "请在调查阶段改选适用于本案当事人的档次；如当事人类别有误，请先更正当事人信息。"
     )
     {
         Field = "key",
@@ -83,7 +83,7 @@ internal static class BasisRules
     public static readonly Rule<AppliedBasis> NotNewerHeavier = new("newer-heavier", "行为以后施行的法律，只在处罚较轻时适用", OldOrLighter.Rule, it =>
         it.Chosen.InForceOnActDay || it.Compared is not { OtherIsLighter: true } compared ? null
         : compared.Applies == LawApplied.Neither
-            ? $"{compared.Said}不能适用行为以后施行的法律。行为时另有条款处罚的，请改用那个案由或者自填依据；没有的，请撤销立案。"
+            ? $"{compared.Said}不能适用行为以后施行的法律。如行为时另有条款处罚，请改用相应案由或自填依据；如没有，请撤销立案。"
         : $"适用了行为发生后施行的{it.Chosen.PenaltyLaw}，其处罚并不轻于行为发生时的{compared.Other!.PenaltyLaw}（{OldOrLighter.Rule}）。{compared.Said}请在调查阶段改选依据。"
     )
     {
@@ -92,7 +92,7 @@ internal static class BasisRules
         Defect = 10,
     };
 
-    public static readonly Rule<AppliedBasis> NotOlderHeavier = new("older-heavier", "新法处罚较轻或者不再处罚的，适用新法", OldOrLighter.Rule, it =>
+    public static readonly Rule<AppliedBasis> NotOlderHeavier = new("older-heavier", "新法处罚较轻或不再处罚的，适用新法", OldOrLighter.Rule, it =>
         !it.Chosen.InForceOnActDay || it.Compared is not { OtherIsLighter: true } compared ? null
         : compared.Applies == LawApplied.Neither ? (it.Punishes ? $"{compared.Said}不能再按旧法处罚，请建议不予处罚。" : null)
         : $"适用了行为发生时的{it.Chosen.PenaltyLaw}，而{compared.Other!.PenaltyLaw}处罚较轻（{OldOrLighter.Rule}）。{compared.Said}请在调查阶段改选依据。"
@@ -109,7 +109,7 @@ internal static class BasisRules
         OldOrLighter.Rule,
         it =>
             it.Compared?.Only is { } only && (it.Choice.Within != only || it.Choice.Condition is null)
-                ? $"行为时的条款只处罚“{only}”的情形。本案属于这一情形的，请在“选定法律依据”中写明事实；不属于的，不能按这个案由处罚。"
+                ? $"行为时的条款只处罚“{only}”的情形。如本案属于这一情形，请在“选定法律依据”中写明事实；不属于的，不能按该案由处罚。"
                 : null
     )
     {
@@ -119,7 +119,7 @@ internal static class BasisRules
     public static readonly Rule<AppliedBasis> DutyOfActDay = new("duty-later", "违反的条款在行为发生时已经施行", "", it =>
         it.Choice.FindViolatedBasis().InForceOnActDay || (it.DutyTyped && !it.Choice.NamesLaterLaw()) ? null
         : it.DutyTyped ? Refusal.OfField("duty-later", "violated", "所填法律在行为发生时尚未施行。请填写行为发生时有效的条款，处罚仍依据所选的新法。")
-        : Refusal.Of("duty-later", "目录不能确定行为违反了当时的哪一条。请勾选“本案违反的不是目录所列的条款”，填写行为发生时有效的条款。")
+        : Refusal.Of("duty-later", "目录无法确定该行为违反的当时有效条款。请勾选“本案违反的不是目录所列的条款”，填写行为发生时有效的条款。")
     );
 
     /// <summary>Whether a tier may be chosen, at the filing or later.</summary>
@@ -173,7 +173,7 @@ internal static class BasisRules
     [
         new("condition-unsaid", "适用有条件的档次的，写明认定该情形的事实", "", it =>
             it.Choice is { Condition: null } choice && (choice.Found.Count > 0 || (it.Chosen.GetTier().If is not null && !it.ConditionWaits))
-                ? $"适用了“{choice.DescribeConditions()}”的规定，没有写明认定这一情形的事实。请在“选定法律依据”中写明。"
+                ? $"适用了“{choice.DescribeConditions()}”的规定，但未写明认定这一情形的事实。请在“选定法律依据”中写明。"
                 : null
         )
         {
@@ -192,9 +192,9 @@ internal static class BasisRules
             Field = "compared",
             MustKeepHolding = true,
         },
-        new("old-law-unsaid", "新旧法分不出轻重的，写明适用所选法律的理由", OldOrLighter.Rule, it =>
+        new("old-law-unsaid", "新旧法无法区分轻重的，写明适用所选法律的理由", OldOrLighter.Rule, it =>
             it is { Compared.NeedsReason: true, Choice.OldLawReason: null }
-                ? $"适用了{(it.Chosen.InForceOnActDay ? "旧法" : "新法")}，没有写明理由（{OldOrLighter.Rule}）。{it.Compared.Said}请在“选定法律依据”中写明，理由会写入决定书。"
+                ? $"适用了{(it.Chosen.InForceOnActDay ? "旧法" : "新法")}，未写明理由（{OldOrLighter.Rule}）。{it.Compared.Said}请在“选定法律依据”中写明，理由将写入决定书。"
                 : null
         )
         {

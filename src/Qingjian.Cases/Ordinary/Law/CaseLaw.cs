@@ -100,7 +100,7 @@ internal sealed class CaseLaw(Rulebook book, Statutes? statutes = null)
         return authority.StartsWith("省级", StringComparison.Ordinal) && agencyDivision.EndsWith("0000", StringComparison.Ordinal)
             ? null
             : $"{chosen.PenaltyLaw}的处罚由{authority}决定，本机关不能以自己的名义作出（行政处罚法第十七条）。请查明事实后“移送其他机关”；"
-                + "已依法取得处罚权的，请法制人员先在案由库中更正。";
+                + "如已依法取得处罚权，请法制人员先在案由库中更正。";
     }
 
     /// <summary>The document that gives the bureau of a place the power on a day; null where none is needed or none is recorded.</summary>
@@ -112,8 +112,8 @@ internal sealed class CaseLaw(Rulebook book, Statutes? statutes = null)
         FindCatalogueRow(chosen, day) is { NeedsAssignment: true } listed && listed.FindAssignment(division, day) is null
             ? Refusal.Of(
                 "power-unrecorded",
-                $"{chosen.PenaltyLaw}的处罚机关是“{listed.Basis.Authority}”，还没有登记本地把它交给生态环境部门的文件。"
-                    + "有这样的文件的，请法制人员在案由库中“登记职责分工”，只需登记一次，立案后该事项会列入其待办；没有的，请“移送其他机关”。"
+                $"{chosen.PenaltyLaw}的处罚机关是“{listed.Basis.Authority}”，尚未登记本地将该处罚权交由生态环境部门的文件。"
+                    + "如有此类文件，请法制人员在案由库中“登记职责分工”，只需登记一次，立案后该事项会列入其待办；如没有，请“移送其他机关”。"
             ) with
             {
                 Path = $"/causes/{chosen.Code}",
@@ -365,8 +365,8 @@ internal sealed class CaseLaw(Rulebook book, Statutes? statutes = null)
             : null;
         return why is null
             ? null
-            : $"违法事实把行为写到{BeijingTime.InChinese(narratedEnd)}，登记的终了日却是{BeijingTime.InChinese(actTo)}，{why}。"
-                + "登记有误的，请更正日期；登记无误的，请在违法事实中写明行为持续至哪一天。";
+            : $"违法事实记载行为持续至{BeijingTime.InChinese(narratedEnd)}，但登记的终了日为{BeijingTime.InChinese(actTo)}，{why}。"
+                + "如登记有误，请更正日期；如登记无误，请在违法事实中写明行为的终了日期。";
     }
 
     /// <summary>The hearing threshold for a division on a day.</summary>

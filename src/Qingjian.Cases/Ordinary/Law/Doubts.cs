@@ -53,7 +53,7 @@ internal static partial class Doubts
         findings.Any(each => !each.Accepted && NoFaultPattern.IsMatch(each.Argument))
             ? report with
             {
-                Doubts = [.. report.Doubts.Union(["当事人主张没有过错、不可抗力或者事出行政机关的原因，没有被采纳。请核对它的证据是否足以证明没有主观过错。"])],
+                Doubts = [.. report.Doubts.Union(["当事人主张没有过错、不可抗力或事出行政机关的原因，未被采纳。请核对其证据是否足以证明没有主观过错。"])],
             }
             : report;
 
@@ -79,7 +79,7 @@ internal static partial class Doubts
         if (proposed.IsNone())
             return [];
         if (caseFile.Daily is not null)
-            return ["按日连续处罚以拒不改正为条件。请核对当事人是否已经采取改正措施，不要只凭复查的结果认定。"];
+            return ["按日连续处罚以拒不改正为条件。请核对当事人是否已经采取改正措施，不应仅凭复查的结果认定。"];
         var doubts = caseFile
             .PunishedViolations(proposed)
             .SelectMany(one => ListDoubts(work, one, proposed, ended).Select(said => caseFile.PrefixViolation(one.Number, said)))
@@ -88,13 +88,13 @@ internal static partial class Doubts
             doubts.AddRange(
                 caseFile
                     .Filing.OtherActs.Where(each => each.Sure)
-                    .Select(each => $"当事人同一时段的同一案由或者同一事实另有处理，承办人认为是另一行为：{each.Reason.TrimEnd('。')}。")
+                    .Select(each => $"当事人同一时段的同一案由或同一事实另有处理，承办人认为是另一行为：{each.Reason.TrimEnd('。')}。")
             );
         doubts.AddRange(await RoundRules.ListDoubts(work, proposed));
         var evidence = await work.LoadEvidence();
         doubts.AddRange(Liability.ListDoubts(caseFile, evidence));
         if (evidence.All(piece => piece.IsBackground() || piece.Kind == EvidenceKind.PartyStatement || piece.Point is ProofPoint.Party or ProofPoint.Defence))
-            doubts.Add("违法行为只有当事人的陈述证明。请核对有没有其他证据印证。");
+            doubts.Add("违法行为只有当事人的陈述证明。请核对是否有其他证据印证。");
         doubts.AddRange(
             from sampling in await Sampling.ListForCase(work.Db, caseFile.Id, work.Cancellation)
             where sampling is { Method: SamplingMethod.Other, Demanded: 1 } && evidence.Any(piece => piece.Id == sampling.ReportId)
@@ -104,12 +104,12 @@ internal static partial class Doubts
             caseFile.Party is { Kind: PartyKind.Organisation } party
             && (party.CreditCode?.StartsWith("11", StringComparison.Ordinal) == true || PublicBodyPattern.IsMatch(party.Name))
         )
-            doubts.Add("当事人是机关或者基层组织。请核对它是实施违法行为的单位，而不是主管、监管单位。");
+            doubts.Add("当事人是机关或基层组织。请核对其是否为实施违法行为的单位，而不是主管、监管单位。");
         if (
             await QueryClocks(work.Db, caseFile).Where(clock => clock.Key == "case_filing").FirstOrDefaultAsync(work.Cancellation) is
             { LateDays: > 30 and var lateDays }
         )
-            doubts.Add($"立案比期限晚了{lateDays}日。请核对迟延的原因，以及证据是否仍然可靠。");
+            doubts.Add($"立案超过期限{lateDays}日。请核对迟延的原因，以及证据是否仍然可靠。");
         return [.. doubts.Distinct()];
     }
 
@@ -119,18 +119,18 @@ internal static partial class Doubts
             yield break;
         var fine = proposed.FineFor(one.Number);
         if (work.Law.CompareLaws(work.Case, one, work.Today, ImposedPenalty.Of(one, proposed)) is { NeedsReason: true } compared)
-            yield return $"新旧法分不出轻重。{compared.Said}";
+            yield return $"新旧法无法区分轻重。{compared.Said}";
         foreach (var reading in work.Law.ListAmbiguities(work.Case, one, proposed, work.Today))
             yield return $"案由库对所选依据有提示：{reading}。";
         if (work.Law.FindUnassignedCause(work.Case, one, work.Today) is { } other)
-            yield return $"案情更像“{other.Name}”，它的处罚权须经当地分工。请核对案由和本机关的处罚权。";
+            yield return $"案情更符合“{other.Name}”，其处罚权须经当地分工。请核对案由和本机关的处罚权。";
         if (
             AboveLimitPattern.Matches(UserInput.ToHalfWidth(one.Facts)).FirstOrDefault(said => ParseFigure(said, "value") <= ParseFigure(said, "limit")) is
             { } notExceeding
         )
-            yield return $"案情写的是“{notExceeding.Value}”，测得的数值并不高于限值。请对照监测报告核对。";
+            yield return $"案情记载为“{notExceeding.Value}”，但测得的数值未高于限值。请对照监测报告核对。";
         if (HighestFine.IsAtTopOfRange(law, fine))
-            yield return "罚款达到或者接近法定最高额。请核对从重的情节都有证据，处罚与危害相当。";
+            yield return "罚款达到或接近法定最高额。请核对从重的情节都有证据，处罚与危害相当。";
         if (fine is not null && one.Assessment is { } assessment)
         {
             if (assessment.Outlier is { } outlier)
@@ -138,18 +138,18 @@ internal static partial class Doubts
             // 处罚法 art 32 orders a lighter penalty for whoever removes or lessens the harm of his own accord.
             var corrected = ended || assessment.Known.Any(each => each is { Fact: KnownFact.Correction, Value: <= 1 });
             if (corrected && fine >= LargeFine && assessment.Adjustment is not ("从轻" or "减轻"))
-                yield return "当事人已经改正，罚款较大，裁量没有从轻或者减轻。请核对是否属于主动消除或者减轻危害后果。";
+                yield return "当事人已经改正，罚款较大，裁量没有从轻或减轻。请核对是否属于主动消除或减轻危害后果。";
         }
         if (work.Case.Party.Post is null && OtherOperatorPattern.IsMatch(one.Facts))
-            yield return "案情涉及租赁、承包或者委托运营。请核对负有该项义务的是当事人，而不是另一方。";
+            yield return "案情涉及租赁、承包或委托运营。请核对负有该项义务的是当事人，而不是另一方。";
         if (work.Law.FindCause(one.CauseCode, one.ActTo)?.Element != "eia")
             yield break;
         if (RenamingPattern.IsMatch(one.Facts))
-            yield return "案情提到名称或者主体的变更。这本身不是建设项目的重大变动，请核对性质、规模、地点、工艺或者措施有无变动。";
+            yield return "案情提到名称或主体的变更。这本身不是建设项目的重大变动，请核对性质、规模、地点、工艺或措施有无变动。";
         if (NewEquipmentPattern.IsMatch(one.Facts))
-            yield return "案情是增加或者更换设备。请核对它是否构成须重新报批的改建、扩建或者重大变动。";
+            yield return "案情是增加或更换设备。请核对其是否构成须重新报批的改建、扩建或重大变动。";
         if (one.ActFrom < one.FoundOn.AddYears(-LongYears))
-            yield return "行为始于发现的两年以前。建成投产即建设终了，请核对其中有无已过追责期限的部分，以及现行名录是否仍要求环评或者验收。";
+            yield return "行为始于发现的两年以前。建成投产即建设终了，请核对其中有无已过追责期限的部分，以及现行名录是否仍要求环评或验收。";
     }
 
     private static decimal ParseFigure(Match match, string group) => decimal.Parse(match.Groups[group].Value, CultureInfo.InvariantCulture);

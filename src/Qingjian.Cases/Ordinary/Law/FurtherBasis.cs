@@ -99,7 +99,7 @@ internal sealed partial class FurtherBasis(CaseLaw law, Statutes statutes, Ruleb
             if (bodies.Count > 0 && bodies.TrueForAll(body => body == ImposedBy.Other))
                 return $"该条规定的{kind}由其他机关决定，本机关不能作出。请取消勾选，在作出决定后“移送其他机关”。";
             if ((bodies.Contains(ImposedBy.Government) || NamesGovernment(it, kind)) && !(await it.Work.LoadEvidence()).Any(IsGovernmentApproval))
-                return $"{kind}须报人民政府批准，案卷中没有批准文件。如已批准，请把政府的批复登记为证据；否则请取消勾选，在作出决定后“移送其他机关”。";
+                return $"{kind}须报人民政府批准，案卷中没有批准文件。如已批准，请将政府的批复登记为证据；否则请取消勾选，在作出决定后“移送其他机关”。";
         }
         return null;
     }

@@ -25,9 +25,9 @@ internal sealed class GroundRules(
             .. UnlawfulGains.Rules,
             AssertedDefiance.Proven,
             HigherFine.Applied,
-            new("act-twice", "称是另一行为的，两案的违法事实或地点写有区别", HigherFine.Article, async it =>
+            new("act-twice", "认定为另一行为的，两案的违法事实或地点写有区别", HigherFine.Article, async it =>
                 it.Penalty.Fine is not null && await oneFine.FindIndistinct(it.Case, it.Work.Cancellation) is { } other
-                    ? $"本案与{other.Said}的违法事实和地点完全相同，不能再次罚款。如是另一行为，请先“认定违法事实”，写明地点、设施或时段的区别。"
+                    ? $"本案与{other.Said}的违法事实和地点完全相同，不能再次罚款。如为另一行为，请先“认定违法事实”，写明地点、设施或时段的区别。"
                     : null
             ),
             .. GradeProof.ReportRules,

@@ -62,7 +62,7 @@ internal static class HigherFine
 
     public static IEnumerable<string> ListDoubts(Proposal it, Rulebook book) =>
         [
-            .. DescribeReasons(it.Case, it.Penalty).Select(said => $"同一行为没有按罚款较高的规定处罚。{said}"),
+            .. DescribeReasons(it.Case, it.Penalty).Select(said => $"同一行为未按罚款较高的规定处罚。{said}"),
             .. from one in it.Case.Party.Post is null ? ListFined(it.Case, it.Penalty) : []
             let other = FindBetterFit(book, it.Work.Law, one.Facts, one.ActTo, it.Case.Party, it.Case.Division)
             where other?.Range(null)?.Max > one.Law!.MaxFine() && it.Case.Violations().All(each => each.CauseCode != other!.Code)

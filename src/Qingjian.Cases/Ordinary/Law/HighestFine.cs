@@ -22,10 +22,10 @@ internal static class HighestFine
     /// <summary>The reason is null where a table has weighed the circumstances one by one.</summary>
     public static readonly Rule<(LawChoice Law, Money Fine, string? Reason)> Reasoned = new(
         "highest-unreasoned",
-        "罚款达到或者接近法定最高额的，裁量理由写明至少两种具体情节",
+        "罚款达到或接近法定最高额的，裁量理由写明至少两种具体情节",
         "生态环境行政处罚办法第四十一条",
         it => IsAtTopOfRange(it.Law, it.Fine) && it.Reason is { } reason && Circumstances.Count(each => each.Words.Any(reason.Contains)) < MinCircumstances,
-        $"罚款达到或者接近法定最高额，裁量理由没有写明具体情节。请就下列情节中的至少两种写明本案的事实：{string.Join('、', Circumstances.Select(each => each.Name))}。"
+        $"罚款达到或接近法定最高额，裁量理由未写明具体情节。请就下列情节中的至少两种写明本案的事实：{string.Join('、', Circumstances.Select(each => each.Name))}。"
     )
     {
         Field = "reason",

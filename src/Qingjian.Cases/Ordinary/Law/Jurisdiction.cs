@@ -20,7 +20,7 @@ internal sealed partial class Jurisdiction(MattersDb db, IDivisions divisions)
     /// <summary>The latest designation counts, so a superior can give the case back.</summary>
     public static readonly Rule<CaseWork> NotTakenAway = new(
         "jurisdiction-moved",
-        "上级没有直接管辖本案，也没有指定其他机关管辖",
+        "上级没有直接管辖本案，也未指定其他机关管辖",
         "生态环境行政处罚办法第十五条",
         async it => await it.ListSteps(DesignatedHere, DesignatedElsewhere) is [.., { Kind.Code: DesignatedElsewhere }],
         "上级已决定本案由其他机关管辖，本机关不能再处理。请“移送其他机关”，并填写上级通知的文号。"

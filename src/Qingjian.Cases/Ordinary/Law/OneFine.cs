@@ -183,7 +183,7 @@ internal sealed partial class OneFine(MattersDb db, Rulebook book, ISpotPenaltyC
 
     private static string? DescribeDuplicates(IEnumerable<SameAct> duplicates) =>
         string.Join('；', duplicates.Select(each => each.Said)) is { Length: > 0 } names
-            ? $"这个当事人的同一违法行为可能被处理两次：{names}。同一违法行为不得给予两次以上罚款。是同一行为的，请不再罚款；是另一行为的，请写明{Label}。"
+            ? $"该当事人的同一违法行为可能被处理两次：{names}。同一违法行为不得给予两次以上罚款。如为同一行为，不得再罚款；如为另一行为，请填写{Label}。"
             : null;
 
     private static SameAct ToSameAct(Case other, bool sure, bool readable)

@@ -20,7 +20,7 @@ internal static class OrderedPenalties
     public static IEnumerable<Mandate> ListMissing(CaseLaw law, Case caseFile, Penalty? penalty, bool fineBarred, DateOnly today)
     {
         var advice =
-            caseFile.Decision is not null ? "处罚决定没有这一项"
+            caseFile.Decision is not null ? "处罚决定没有该项"
             : caseFile.State == CaseState.Investigating ? "请在调查报告中建议这一处罚种类"
             : "请退回调查，补入处理建议后告知";
         foreach (var (one, ordered) in ListOrdered(law, caseFile, penalty, today).Where(each => each.Penalty.By is null))
@@ -33,7 +33,7 @@ internal static class OrderedPenalties
             var alternativeName = law.GetTier(one, today).Further.FirstOrDefault(each => each.Replaces(ordered)) is { } alternative
                 ? DescribeReferral(alternative.By) + alternative.DescribeKinds()
                 : null;
-            var alternativeText = alternativeName is null ? "" : $"，或者改为{alternativeName}";
+            var alternativeText = alternativeName is null ? "" : $"，或改为{alternativeName}";
             yield return new(
                 isCurb ? Curb : string.Join("或者", kinds),
                 FormatArticle(one, ordered),

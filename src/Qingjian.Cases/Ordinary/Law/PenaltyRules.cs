@@ -50,7 +50,7 @@ internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements, OneFi
                 async it =>
                     it.OnOwnReport
                     && (await it.Work.LoadEvidence()).All(piece => piece.IsBackground() || piece.Point is ProofPoint.Party or ProofPoint.Defence),
-                "案卷中只剩当事人的身份材料和申辩材料，没有证明违法行为的证据。请补充登记证据，或者建议不予处罚。"
+                "案卷中仅有当事人的身份材料和申辩材料，没有证明违法行为的证据。请补充登记证据，或建议不予处罚。"
             ),
             imported.Rule,
             CaseRules.InTime.For<Proposal>(it => it.Work).When(it => !it.Penalty.IsNone()) with
@@ -98,10 +98,10 @@ internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements, OneFi
             },
             new(
                 "gains-unfound",
-                "没收违法所得的，写明数额是怎样认定的",
+                "没收违法所得的，写明数额的认定方式",
                 "",
                 it => it.OnOwnReport && it.Penalty.HasKind(PenaltyKinds.Confiscation) && it.Penalty.GainsFound is null,
-                "没收违法所得须写明数额是怎样认定的：所得的款项、算法和证据。"
+                "没收违法所得须写明数额的认定方式：所得的款项、算法和证据。"
             )
             {
                 Field = "gainsFound",
@@ -120,10 +120,10 @@ internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements, OneFi
             },
             new(
                 "licence",
-                "暂扣或者吊销许可证件的，写明名称和编号",
+                "暂扣或吊销许可证件的，写明名称和编号",
                 "",
                 it => it.OnOwnReport && it.Penalty.Other.Any(PenaltyKinds.TakesLicence) && it.Penalty.Licence is null,
-                "暂扣或者吊销许可证件须写明证件的名称和编号。"
+                "暂扣或吊销许可证件须写明证件的名称和编号。"
             )
             {
                 Field = "licence",
@@ -145,23 +145,23 @@ internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements, OneFi
         "作为证据的自动监测数据和监控录像已经审核",
         "行政处罚法第四十一条",
         async it => it.Case is { Daily: null, Report: not { PaperId: ExternalReference.Id } } && it.Case.RestsOnUnreviewedData(await it.LoadEvidence()),
-        "自动监测数据或监控录像未经审核，不得作为处罚的证据。请先“审核监控记录”，或者排除该项证据。"
+        "自动监测数据或监控录像未经审核，不得作为处罚的证据。请先“审核监控记录”，或排除该项证据。"
     )
     {
         MustKeepHolding = true,
     };
 
     public Rule<Proposal> NothingOmitted =>
-        BuildMandateRule("条文规定应当作出的处罚都已作出，或者写明了理由", each => each.Act is null || IsConfiscation(each), defect: 12);
+        BuildMandateRule("条文规定应当作出的处罚都已作出，或写明了理由", each => each.Act is null || IsConfiscation(each), defect: 12);
 
-    public Rule<Proposal> PersonsFiled => BuildMandateRule("条文规定应当处罚责任人员的，已经立案或者写明理由", each => each.Early, defect: null);
+    public Rule<Proposal> PersonsFiled => BuildMandateRule("条文规定应当处罚责任人员的，已经立案或写明理由", each => each.Early, defect: null);
 
     public Rule<Proposal> ElementsProven =>
-        new("elements-unproven", "违法行为的每个要件都有证据，或者写明了理由", "行政处罚法第四十条", async it =>
+        new("elements-unproven", "违法行为的每个要件都有证据，或写明了理由", "行政处罚法第四十条", async it =>
             it.OnOwnReport
             && ElementProof.DescribeGaps((await LoadProofs(it.Work)).Where(each => !each.IsExplained(it.Case)), it.Case.PunishedViolations(it.Penalty))
                 is { } gaps
-                ? $"{gaps}还没有证据，不能建议处罚。请“登记证据”；已有的证据能够证明的，请在“对应证据”中勾选；无须另行取证的，请在报告中写明理由，但监测数据不能用理由代替。"
+                ? $"{gaps}尚无证据，不能建议处罚。请“登记证据”；已有的证据能够证明的，请在“对应证据”中勾选；如无须另行取证，请在报告中写明理由，但监测数据不能用理由代替。"
                 : null
         )
         {

@@ -29,7 +29,7 @@ internal static partial class TierAmounts
             : baseName == Gains ? confiscated?.Yuan
             : null;
         return amount is { } yuan && (side == "不足" ? yuan >= limit : yuan < limit)
-            ? $"本案{baseName}为 {new Money(yuan)} 元，不属于“{tier.When}”一档。请核对金额，或者在“选定法律依据”中改选档次。"
+            ? $"本案{baseName}为 {new Money(yuan)} 元，不属于“{tier.When}”一档。请核对金额，或在“选定法律依据”中改选档次。"
             : null;
     }
 }

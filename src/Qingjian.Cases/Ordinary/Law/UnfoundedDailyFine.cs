@@ -7,14 +7,10 @@ namespace Qingjian.Cases.Ordinary.Law;
 internal sealed record UnfoundedDailyFine(string Word, string Act, string Why)
 {
     /// <summary>For the steps that lead to a daily fine or put it into effect.</summary>
-    public static readonly Rule<CaseWork> FirstFineStands = new(
-        "no-original-fine",
-        "按日连续处罚的，原罚款没有被撤销或者降低",
-        "按日连续处罚办法第十九条",
-        it =>
-            it.Case is { Decision: null, Daily.FirstFine: { } change }
-                ? $"原{change.Sentence}{(change.PerDay > Money.Zero ? "请在调查阶段“重新计罚”。" : "请局领导撤销立案或决定不予处罚。")}"
-                : null
+    public static readonly Rule<CaseWork> FirstFineStands = new("no-original-fine", "按日连续处罚的，原罚款未被撤销或降低", "按日连续处罚办法第十九条", it =>
+        it.Case is { Decision: null, Daily.FirstFine: { } change }
+            ? $"原{change.Sentence}{(change.PerDay > Money.Zero ? "请在调查阶段“重新计罚”。" : "请局领导撤销立案或决定不予处罚。")}"
+            : null
     );
 
     /// <summary>Finds a decided daily fine that exceeds what is left of the first fine; null for any other case.</summary>

@@ -64,8 +64,8 @@ internal static class ResultChanges
     );
 
     /// <summary>For the steps that lead to a fine for one violation.</summary>
-    public static readonly Rule<(Case Case, Violation One)> NotDisproved = new("exceedance-gone", "这一项违法行为的监测结果更正以后仍然超标", Article, it =>
-        it.Case.FindDisproof(it.One) is { } disproof ? $"{disproof.Describe()}不能就这一项行为裁量罚款。" : null
+    public static readonly Rule<(Case Case, Violation One)> NotDisproved = new("exceedance-gone", "该项违法行为的监测结果更正以后仍然超标", Article, it =>
+        it.Case.FindDisproof(it.One) is { } disproof ? $"{disproof.Describe()}不能就该项行为裁量罚款。" : null
     );
 
     public static IReadOnlyList<ResultChange> ListResultChanges(this Case caseFile) => caseFile.Results?.Changes ?? [];

@@ -20,14 +20,14 @@ internal sealed class AnswerStatement(CaseServices services) : CaseAction<Answer
                 "当事人提出了陈述申辩",
                 "生态环境行政处罚办法第四十五条",
                 it => it.Case.Defence?.Statement is null,
-                "当事人没有提出陈述申辩，无须复核。"
+                "当事人未提出陈述申辩，无须复核。"
             ),
             new(
                 "statement-answered",
                 "陈述申辩尚未复核",
                 "生态环境行政处罚办法第四十五条",
                 it => it.Case.Defence is { AnsweredAt: not null },
-                "陈述申辩已经复核，复核意见不能替换。当事人补充陈述申辩的，请先登记，再作复核。"
+                "陈述申辩已经复核，复核意见不能替换。如当事人补充陈述申辩，请先登记，再作复核。"
             ),
         ];
 

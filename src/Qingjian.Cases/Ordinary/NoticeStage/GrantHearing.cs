@@ -10,7 +10,7 @@ internal sealed class GrantHearing(CaseServices services) : CaseAction<GrantHear
     internal sealed record Request(
         long Version,
         [FormField("准予听证的理由", MaxLength = FormFieldAttribute.Paragraphs, Example = "例如：处罚对当事人影响较大")] string Reason,
-        [FormField("当事人的听证申请书", Optional = true, Hint = "告知书已经送达的须上传。")] IReadOnlyList<string>? FileIds = null
+        [FormField("当事人的听证申请书", Optional = true, Hint = "告知书已经送达时须上传。")] IReadOnlyList<string>? FileIds = null
     ) : IRequest, IHasReason;
 
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
@@ -19,12 +19,12 @@ internal sealed class GrantHearing(CaseServices services) : CaseAction<GrantHear
         [
             new(
                 "hearing-asked",
-                "建议了处罚，当事人还没有申请听证，也还没有准予听证",
+                "建议了处罚，当事人尚未申请听证，也尚未准予听证",
                 "",
                 it =>
                     it.Case is { Defence: { HearingAskedAt: not null } } or { Notice: null, Defence.HearingGranted: true }
                     || it.Case.Report?.Proposed.IsNone() == true,
-                "本案已经申请或者准予听证，或者没有建议处罚，无需准予听证。"
+                "本案已经申请或准予听证，或没有建议处罚，无需准予听证。"
             )
             {
                 Hides = true,

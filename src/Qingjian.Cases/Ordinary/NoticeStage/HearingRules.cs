@@ -49,7 +49,7 @@ internal static class HearingRules
                 ? $"陈述申辩期限无法计算：{it.Window.Refusal} 待日历载入后再办理，或取得当事人签名的放弃声明。"
                 : null
         ),
-        new("window-open", "陈述申辩、申请听证的期限已经届满，或者当事人签名放弃", NoticeArticle, it =>
+        new("window-open", "陈述申辩、申请听证的期限已经届满，或当事人签名放弃", NoticeArticle, it =>
             !it.Case.IsWindowWaived() && it.Window?.DueOn is { } due && it.On <= due
                 ? $"陈述申辩{(it.Case.Notice!.HearingOffered ? "、申请听证" : "")}期限至{BeijingTime.InChinese(due)}届满，期满次日起才能作出决定；当事人签名放弃的除外。"
                 : null
@@ -61,7 +61,7 @@ internal static class HearingRules
         "当事人的陈述申辩已经复核",
         "生态环境行政处罚办法第四十五条",
         it => it.Defence?.Unanswered == true,
-        "当事人的陈述申辩没有复核。请逐条写明是否采纳及理由。"
+        "当事人的陈述申辩尚未复核。请逐条写明是否采纳及理由。"
     )
     {
         MustKeepHolding = true,
@@ -69,7 +69,7 @@ internal static class HearingRules
     };
 
     public static readonly Rule<Case> RecusalDecided = new("recusal-open", "回避申请已经作出决定", "行政处罚法第四十三条", it =>
-        it.Recusal is { Granted: null } asked ? $"对{asked.Name}的回避申请没有作出决定。请先决定回避。" : null
+        it.Recusal is { Granted: null } asked ? $"对{asked.Name}的回避申请未作出决定。请先决定回避。" : null
     )
     {
         MustKeepHolding = true,
@@ -84,7 +84,7 @@ internal static class HearingRules
             "当事人申请听证的，已经通知听证",
             "生态环境行政处罚办法第四十六条、第四十七条",
             it => it is { Notice: not null, Defence.HearingAskedAt: not null, Hearing: null },
-            "当事人申请了听证，没有举行。请先通知听证。"
+            "当事人申请了听证，未举行。请先通知听证。"
         )
         {
             Todo = "通知听证",
@@ -96,7 +96,7 @@ internal static class HearingRules
             "听证已经举行并形成笔录",
             "生态环境行政处罚办法第四十八条",
             it => it is { Notice: not null, Defence.HearingAskedAt: not null, Hearing.RecordedAt: null },
-            "当事人申请了听证，没有举行。须举行听证并形成笔录后才能作出决定。"
+            "当事人申请了听证，未举行。须举行听证并形成笔录后才能作出决定。"
         )
         {
             Todo = "举行听证",
@@ -113,7 +113,7 @@ internal static class HearingRules
         "生态环境行政处罚办法第四十九条",
         it =>
             CaseGuards.ExplainMandatoryReview(it) is { } why && !it.LegalReviewStands()
-                ? $"本案须经法制审核（{why}），{(it.LegalReview is null ? "没有审核或者没有通过" : "法制审核后取得了新的证据或者当事人又陈述申辩、听证，没有再次审核")}。请先提请法制审核。"
+                ? $"本案须经法制审核（{why}），{(it.LegalReview is null ? "没有审核或未通过" : "法制审核后取得了新的证据或当事人又陈述申辩、听证，未再次审核")}。请先提请法制审核。"
                 : null
     )
     {
@@ -126,7 +126,7 @@ internal static class HearingRules
     [
         new("discussion-needed", "须经集体讨论的已经讨论通过，此后事实、证据没有变化", DiscussionArticle, it =>
             it.Need.Why is not null && !(it.Case.Discussion is { Agreed: true } held && held.EvidenceVersion == it.Case.EvidenceVersion)
-                ? $"本案须经集体讨论（{it.Need.Why}；{(it.Need.OwnRule ? "本局依" + DiscussionArticle + "自定" : DiscussionArticle)}），没有讨论或者没有通过。请局领导先“登记集体讨论”。"
+                ? $"本案须经集体讨论（{it.Need.Why}；{(it.Need.OwnRule ? "本局依" + DiscussionArticle + "自定" : DiscussionArticle)}），尚未讨论或未通过。请局领导先“登记集体讨论”。"
                 : null
         )
         {
@@ -136,10 +136,10 @@ internal static class HearingRules
         },
         new(
             "discuss-again",
-            "集体讨论后当事人又陈述申辩或者听证的，已经再次讨论",
+            "集体讨论后当事人又陈述申辩或听证的，已经再次讨论",
             DiscussionArticle,
             it => it.Need.Why is not null && it.Case.Discussion is { } held && it.Case.WasHeardAfter(held.At),
-            "集体讨论后当事人又陈述申辩或者听证，没有再次讨论。请再次讨论并“登记集体讨论”。"
+            "集体讨论后当事人又陈述申辩或听证，未再次讨论。请再次讨论并“登记集体讨论”。"
         )
         {
             Todo = DiscussStep,

@@ -35,7 +35,7 @@ internal sealed class IssueNotice(CaseServices services, CaseLaw law, PaperTrust
                 "没有尚未送达的事先告知书",
                 "生态环境行政处罚办法第四十四条",
                 it => it.Case.Notice is { ReceivedOn: null },
-                "事先告知书已制作，尚未送达。请送达；需要重作的，请先作废原告知书。"
+                "事先告知书已制作，尚未送达。请送达；如需重作，请先作废原告知书。"
             ),
             HearingRules.Answered.For<CaseWork>(it => it.Case) with
             {

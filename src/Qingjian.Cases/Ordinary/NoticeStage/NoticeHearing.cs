@@ -29,11 +29,11 @@ internal sealed class NoticeHearing(CaseServices services, Rulebook book, IOffic
         public IReadOnlyList<string>? AssessorIds { get; init; }
 
         /// <summary>The ground on which the hearing is not public; null for a public hearing.</summary>
-        [FormField("不公开举行的事由", Optional = true, Hint = "公开举行的不选。")]
+        [FormField("不公开举行的事由", Optional = true, Hint = "公开举行时无需选择。")]
         public HearingSecret? Secret { get; init; }
 
         /// <summary>What of the case falls under that ground; required with it.</summary>
-        [FormField("不公开的具体情况", Optional = true, Hint = "写入通知书、笔录和报告；不要写秘密本身。")]
+        [FormField("不公开的具体情况", Optional = true, Hint = "写入通知书、笔录和报告；请勿填写秘密内容。")]
         public string? SecretReason { get; init; }
     }
 
@@ -42,13 +42,7 @@ internal sealed class NoticeHearing(CaseServices services, Rulebook book, IOffic
 
     protected override Rule<CaseWork>[] Rules =>
         [
-            new(
-                "hearing-not-asked",
-                "当事人申请了听证",
-                "生态环境行政处罚办法第四十六条",
-                it => it.Case.Defence?.HearingAskedAt is null,
-                "当事人没有申请听证。"
-            ),
+            new("hearing-not-asked", "当事人申请了听证", "生态环境行政处罚办法第四十六条", it => it.Case.Defence?.HearingAskedAt is null, "当事人未申请听证。"),
             new(
                 "notice-not-served",
                 "事先告知书已经送达",
@@ -66,7 +60,7 @@ internal sealed class NoticeHearing(CaseServices services, Rulebook book, IOffic
                     ? Refusal.OfField(
                         "hearing-secret",
                         it.Request.Secret is null ? "secret" : "secretReason",
-                        "涉及国家秘密、商业秘密或者个人隐私的，听证才不公开举行。请选择事由并写明具体情况；公开举行的，两项都不填。"
+                        "涉及国家秘密、商业秘密或个人隐私的，听证才不公开举行。请选择事由并写明具体情况；公开举行的，两项均留空。"
                     )
                     : null
             ),
@@ -137,7 +131,7 @@ internal sealed class NoticeHearing(CaseServices services, Rulebook book, IOffic
     {
         var word = CaseSeparation.WordOf(role);
         if (id is null || await people.FindPerson(id, work.Cancellation) is not { } person)
-            return Refusal.OfField("no-chair", field, $"没有找到{word}，请重新选择。");
+            return Refusal.OfField("no-chair", field, $"未找到{word}，请重新选择。");
         if (work.AssignRole(id, person.Name, role, person.JobTitle) is { } roleConflict)
             return roleConflict;
         return new Assessor(id, person.Name, person.Organisation.Name + person.JobTitle);

@@ -47,8 +47,8 @@ internal sealed record PartyWindow(Case Case, DeadlineInstance? Statement, Deadl
             it => it.Hearing is null || it.Case.Notice is { ReceivedOn: not null, HearingOffered: false },
             "本案拟作的处罚未达到听证门槛。当事人可以提出陈述申辩；书面要求听证的，可以由局领导“准予听证”。"
         ),
-        new("hearing-waived", "当事人没有放弃听证", "", it => it.Case.Defence?.HearingWaived == true, "已书面放弃听证，不能再申请。"),
-        new("hearing-asked", "还没有申请过听证", "", it => it.Case.Defence?.HearingAskedAt is not null, "已经申请听证，请等待听证通知。"),
+        new("hearing-waived", "当事人未放弃听证", "", it => it.Case.Defence?.HearingWaived == true, "已书面放弃听证，不能再申请。"),
+        new("hearing-asked", "尚未申请过听证", "", it => it.Case.Defence?.HearingAskedAt is not null, "已经申请听证，请等待听证通知。"),
         new("window-closed", "当事人在申请听证的期限内提出", "", it => it.OnPaper ? null : CheckNotExpired(it.Hearing!, "申请听证", it.Today)),
     ];
 
@@ -76,12 +76,12 @@ internal sealed record PartyWindow(Case Case, DeadlineInstance? Statement, Deadl
         Field = "on",
     };
 
-    public static readonly Rule<(PartyWindow Window, DateOnly? Typed)> AskedInTime = new("window-closed", "书面的听证申请在期限内提出或者交邮", "", it =>
+    public static readonly Rule<(PartyWindow Window, DateOnly? Typed)> AskedInTime = new("window-closed", "书面的听证申请在期限内提出或交邮", "", it =>
         CheckNotExpired(it.Window.Hearing!, "申请听证", it.Window.ResolveSubmitDay(it.Typed))
     )
     {
         Field = "on",
-        Advice = "期满前交邮的，请填写邮戳日期；逾期提出的意见可以登记为陈述申辩。",
+        Advice = "如期满前交邮，请填写邮戳日期；逾期提出的意见可以登记为陈述申辩。",
     };
 
     /// <summary>The Beijing day on which the party handed in or posted what is entered now. Only an officer can name an earlier one.</summary>

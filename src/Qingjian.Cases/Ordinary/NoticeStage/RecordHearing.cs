@@ -22,7 +22,7 @@ internal sealed class RecordHearing(CaseServices services) : CaseAction<RecordHe
         public bool PartyLeft { get; init; }
 
         /// <inheritdoc cref="HearingRecord.RefusalToSign"/>
-        [FormField("当事人拒绝签字的情况", Optional = true, Hint = "当事人或者代理人核对后拒绝签字、盖章时填写，作为主持人的注明写入笔录。")]
+        [FormField("当事人拒绝签字的情况", Optional = true, Hint = "当事人或代理人核对后拒绝签字、盖章时填写，作为主持人的注明写入笔录。")]
         public string? RefusalToSign { get; init; }
     }
 
@@ -39,7 +39,7 @@ internal sealed class RecordHearing(CaseServices services) : CaseAction<RecordHe
             new("hearing-not-served", "听证通知书已经送达", "行政处罚法第六十四条第二项", async it =>
                 await it.Db.Set<Paper>().AsNoTracking().SingleAsync(paper => paper.Id == it.Case.Hearing!.NoticePaperId, it.Cancellation)
                     is { Service: null } notice
-                    ? $"听证通知书（{notice.Number}）没有送达记录，不能登记笔录。已经按期送达的，请承办人先登记送达；没有的，须另定日期重新通知。"
+                    ? $"听证通知书（{notice.Number}）没有送达记录，不能登记笔录。如已经按期送达，请承办人先登记送达；如未按期送达，须另定日期重新通知。"
                     : null
             ),
             HearingRules.RecusalDecided.For<CaseWork>(it => it.Case) with
@@ -52,10 +52,10 @@ internal sealed class RecordHearing(CaseServices services) : CaseAction<RecordHe
         [
             new(
                 "hearing-attendance",
-                "未到场的，不同时登记中途退出或者拒绝签字",
+                "未到场的，不同时登记中途退出或拒绝签字",
                 "",
                 it => it.Request.PartyAbsent && (it.Request.PartyLeft || !string.IsNullOrWhiteSpace(it.Request.RefusalToSign)),
-                "当事人未到场的，不会中途退出或者拒绝签字。请核对后只填一项。"
+                "当事人未到场的，不能同时登记中途退出或拒绝签字。请核对后只填一项。"
             )
             {
                 Field = "partyAbsent",
@@ -65,7 +65,7 @@ internal sealed class RecordHearing(CaseServices services) : CaseAction<RecordHe
                 "调查人员到场举证，当事人可以申辩和质证",
                 "行政处罚法第六十四条第七项",
                 it => it.Request is { EvidenceExamined: false, PartyAbsent: false, PartyLeft: false },
-                "调查人员没有到场举证，或者当事人未能质证的，不能作为已经举行的听证。请承办人另定日期，重新“通知听证”。"
+                "调查人员未到场举证，或当事人未能质证的，不能作为已经举行的听证。请承办人另定日期，重新“通知听证”。"
             )
             {
                 Field = "evidenceExamined",

@@ -26,7 +26,7 @@ internal sealed class RecordStatement(CaseServices services, FileStore files) : 
         var day = (await PartyWindow.LoadForCaller(work)).ResolveSubmitDay(request.On);
         var sheets = await files.Find([.. request.FileIds], work.Cancellation);
         if (sheets.Count != request.FileIds.Distinct().Count())
-            return Refusal.OfField("no-file", "fileIds", "有附件没有找到，请重新上传。");
+            return Refusal.OfField("no-file", "fileIds", "部分附件未找到，请重新上传。");
         foreach (var sheet in sheets)
             work.Audit.AttachFile(sheet.Id, sheet.Sha256, sheet.Size);
         var previous = caseFile.Defence ?? new Defence();

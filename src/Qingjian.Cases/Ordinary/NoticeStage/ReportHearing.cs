@@ -18,7 +18,7 @@ internal sealed class ReportHearing(CaseServices services) : CaseAction<ReportHe
         [
             new(
                 "no-hearing",
-                "听证已经形成笔录，还没有报告",
+                "听证已经形成笔录，尚未制作报告",
                 "行政处罚法第六十四条",
                 it => it.Case.Hearing is not { RecordedAt: not null, ReportPaperId: null },
                 "没有等待报告的听证，请先登记听证笔录。"

@@ -30,7 +30,7 @@ internal sealed class RequestHearing(CaseServices services, FileStore files) : C
         if (request.FileId is { } id)
         {
             if ((await files.Find([id], work.Cancellation)).SingleOrDefault() is not { } sheet)
-                return Refusal.OfField("no-file", "fileId", "没有找到听证申请书，请重新上传。");
+                return Refusal.OfField("no-file", "fileId", "未找到听证申请书，请重新上传。");
             work.Audit.AttachFile(sheet.Id, sheet.Sha256, sheet.Size);
         }
         caseFile.Defence = (caseFile.Defence ?? new Defence()) with { HearingAskedAt = day == work.Today ? work.Now : BeijingTime.StartOf(day) };

@@ -8,7 +8,7 @@ internal sealed class ServeNotice(CaseServices services, Rulebook book, FileStor
     protected override Rule<CaseWork>[] PaperRules =>
         [
             .. base.PaperRules,
-            new("notice-superseded", "告知书没有被新的取代", "", it => it.Case.Notice?.PaperId != it.Sheet.Id, "这份告知书已被新的告知书取代，不能送达。"),
+            new("notice-superseded", "告知书没有被新的取代", "", it => it.Case.Notice?.PaperId != it.Sheet.Id, "该告知书已被新的告知书取代，不能送达。"),
         ];
 
     protected override async Task<Refusal?> ApplyReceipt(CaseWork work, Paper paper, DateOnly received)

@@ -8,7 +8,7 @@ internal sealed class WaiveStatement(CaseServices services, FileStore files) : C
     /// <param name="Hearing">The hearing is given up as well.</param>
     /// <param name="FileId">Signed paper; required when an officer enters it.</param>
     internal sealed record Request(
-        [FormField("声明由当事人本人或者受委托人签名"), SignerLabel("已知悉放弃的权利及后果")] bool Confirmed,
+        [FormField("声明由当事人本人或受委托人签名"), SignerLabel("已知悉放弃的权利及后果")] bool Confirmed,
         [FormField("一并放弃听证", Optional = true), SignerLabel("同时放弃听证")] bool Hearing,
         [FormField("当事人签名的放弃声明", Optional = true)] string? FileId,
         long Version

@@ -10,7 +10,7 @@ internal sealed class WithdrawHearing(CaseServices services) : CaseAction<Withdr
     /// <param name="On">Beijing day on which the paper was handed in or posted; null for today.</param>
     internal sealed record Request(
         long Version,
-        [FormField("撤回申请由当事人本人或者受委托人签名"), SignerLabel("已知悉撤回后不能再申请听证")] bool Confirmed,
+        [FormField("撤回申请由当事人本人或受委托人签名"), SignerLabel("已知悉撤回后不能再申请听证")] bool Confirmed,
         [FormField("当事人签名的撤回申请", Optional = true)] IReadOnlyList<string>? FileIds = null,
         [FormField("撤回日期", Optional = true, NotFuture = true, From = ClockFact.Today)] DateOnly? On = null
     ) : IRequest;

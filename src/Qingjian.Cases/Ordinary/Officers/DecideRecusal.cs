@@ -75,7 +75,7 @@ internal sealed class DecideRecusal(CaseServices services, Successor successor, 
                 "驳回申请的，已经核实没有法定的回避情形",
                 "行政处罚法第四十三条",
                 it => it.Request is { Granted: false, NoGround: false },
-                "有法定回避情形的，应当回避，不能因人手不足等原因驳回。确实没有的，请核实后确认。"
+                "有法定回避情形的，应当回避，不能因人手不足等原因驳回。如确实没有，请核实后确认。"
             )
             {
                 Field = "noGround",

@@ -10,16 +10,16 @@ internal static class RecusalRules
     /// <summary>Binds every step of a case and of its sub-procedures, except the request for one's own recusal.</summary>
     public static readonly Rule<CaseWork> CallerFree = new(
         "recused",
-        "办理人没有回避本案，也没有申报对当事人回避",
+        "办理人没有回避本案，也未申报对当事人回避",
         Article,
         async it => it.Caller.EnterpriseId is null && it.Caller.IsAmong(await LoadRecusedIds(it)),
-        "您已回避本案或者已申报对当事人回避，不能办理本案。请由其他人员办理。"
+        "您已回避本案或已申报对当事人回避，不能办理本案。请由其他人员办理。"
     )
     {
         OfCaller = true,
     };
 
-    public static readonly Rule<CaseWork> OfficersFree = new("officer-recused", "承办人都没有申报对当事人回避", Article, async it =>
+    public static readonly Rule<CaseWork> OfficersFree = new("officer-recused", "承办人都未申报对当事人回避", Article, async it =>
         await LoadRecusedIds(it) is var ids && it.Case.Investigators.FirstOrDefault(officer => ids.Contains(officer.PersonId)) is { } recused
             ? $"承办人{recused.Name}已申报对当事人回避，不能继续承办本案。请局领导“更换承办人”。"
             : null
@@ -37,7 +37,7 @@ internal static class RecusalRules
     /// <summary>The rule for people whom a step gives a role, such as the chair of a hearing or those who vote.</summary>
     public static readonly Rule<(CaseWork Work, IEnumerable<string> PersonIds)> NamedFree = new(
         "withdrawal",
-        "参加的人员都没有申报对当事人回避",
+        "参加的人员都未申报对当事人回避",
         Article,
         async it => (await it.Work.Office.LoadDeclaredIds(it.Work.Case, it.Work.Cancellation)).Overlaps(it.PersonIds),
         "所选人员中有人已申报对当事人回避，不能参加。请另选人员。"

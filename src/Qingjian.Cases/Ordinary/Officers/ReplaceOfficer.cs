@@ -29,9 +29,9 @@ internal sealed class ReplaceOfficer(CaseServices services, Successor successor)
             {
                 Field = "personId",
             },
-            new("recusal-open", "对他的回避申请不在等待决定", "生态环境行政处罚办法第六条", it =>
+            new("recusal-open", "对该人员没有待决定的回避申请", "生态环境行政处罚办法第六条", it =>
                 it.Case.Recusal is { Granted: null } outgoing && outgoing.PersonId == it.Request.PersonId
-                    ? $"对{outgoing.Name}的回避申请还没有决定，请在“决定回避”中更换。"
+                    ? $"对{outgoing.Name}的回避申请尚未决定，请在“决定回避”中更换。"
                     : null
             )
             {

@@ -31,10 +31,10 @@ internal sealed class RequestRecusal(CaseServices services, RecusalRanks ranks) 
         [
             new(
                 "case-state",
-                "当事人在网上申请的，已经向它送达过本案文书",
+                "当事人在网上申请的，已经向其送达过本案文书",
                 "",
                 it => it.Caller.EnterpriseId is not null && !it.Case.ToldParty,
-                "还没有向您送达本案的文书，请向执法人员当面或者书面提出。"
+                "还没有向您送达本案的文书，请向执法人员当面或书面提出。"
             ),
             new(
                 "recusal-open",
@@ -49,10 +49,10 @@ internal sealed class RequestRecusal(CaseServices services, RecusalRanks ranks) 
         [
             new(
                 "no-person",
-                "被申请回避的是本案的调查、听证、审查、审核或者决定人员",
+                "被申请回避的是本案的调查、听证、审查、审核或决定人员",
                 "",
                 async it => await FindPerson(it) is null,
-                "所选人员不是本案的调查、听证、审查、审核或者决定人员，请重新选择。"
+                "所选人员不是本案的调查、听证、审查、审核或决定人员，请重新选择。"
             )
             {
                 Field = "name",
@@ -62,7 +62,7 @@ internal sealed class RequestRecusal(CaseServices services, RecusalRanks ranks) 
                 "自行回避由本人提出",
                 "生态环境行政处罚办法第六条",
                 async it => it.Request.Own && !it.Caller.Is((await FindPerson(it))!.Value.PersonId),
-                "自行回避由本人提出，请选择自己。"
+                "自行回避由本人提出，请选择本人。"
             )
             {
                 Field = "own",

@@ -27,7 +27,7 @@ internal sealed class Successor(IOfficers officers)
             {
                 Field = "successorId",
             },
-            new("withdrawal", "接替的人员没有申报对当事人回避", "行政处罚法第四十三条", async it =>
+            new("withdrawal", "接替的人员未申报对当事人回避", "行政处罚法第四十三条", async it =>
                 (await it.Work.Db.LoadRecusalReasons(it.Work.Case.EnterpriseId, it.Work.Cancellation)).ContainsKey(it.Id!)
                 && (await FindOfficer(it)).Result() is var incoming
                     ? $"{incoming.Name}已申报对当事人回避，不能承办本案，请另选一人。"
@@ -46,7 +46,7 @@ internal sealed class Successor(IOfficers officers)
             },
             new("not-member", "保密的专案，接替的人员是专案组成员", "", async it =>
                 await it.Work.Db.IsSealedFrom(it.Work.Case.Id, it.Id!, it.Work.Cancellation) && (await FindOfficer(it)).Result() is var incoming
-                    ? $"本案是保密的专案，请先把{incoming.Name}加入专案组。"
+                    ? $"本案是保密的专案，请先将{incoming.Name}加入专案组。"
                     : null
             )
             {

@@ -78,7 +78,7 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
                 Lacks =
                 [
                     .. Lacks,
-                    new("对应证据", "linkEvidence", By) { Why = $"{gaps}还没有证据。建议处罚的，须登记证据、勾选已有的证据，或者在报告中写明理由。" },
+                    new("对应证据", "linkEvidence", By) { Why = $"{gaps}尚无证据。建议处罚的，须登记证据、勾选已有的证据，或在报告中写明理由。" },
                 ],
             }
         : Act is "issueNotice" or "decide" ? this with { Warning = $"{gaps}没有证据。证据不足的不得处罚（行政处罚法第四十条），可以退回补充调查。" }
@@ -107,7 +107,7 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
         Act is "submitReport" or "issueNotice" && procedures.Any(procedure => procedure.CheckCanDecide(null)?.Code == "crime-pending")
             ? this with
             {
-                Warning = $"本案正在移送涉嫌犯罪，公安、司法机关还没有处理结果。罚款原则上等有结果后再决定。{Warning}",
+                Warning = $"本案正在移送涉嫌犯罪，公安、司法机关尚无处理结果。罚款原则上待有结果后再决定。{Warning}",
             }
             : this;
 

@@ -15,7 +15,7 @@ internal sealed class CasesOverview(MattersDb db) : IOverviewSource
             BuildCard(
                     "cases-filing",
                     "立案待审批",
-                    "已提请、还没有批准立案的案件",
+                    "已提请、尚未批准立案的案件",
                     await cases.CountAsync(c => c.State == CaseState.Filing, ct),
                     "/cases?state=filing"
                 )

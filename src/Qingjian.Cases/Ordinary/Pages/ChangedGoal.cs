@@ -25,8 +25,8 @@ internal sealed class ChangedGoal(MattersDb db, CaseLaw law, IDiscretionServices
         var warning = goal.Warning;
         if (await weighing.FindUnusedTable(caseFile, ct) is { Rule: var rule })
             warning +=
-                $"{BeijingTime.InChinese(rule.InForceFrom)}起施行的《{rule.Title}》现在适用于本案，罚款还没有按它计算。"
-                + "请对照核对；按它计算较轻的，请在调查阶段重新裁量。";
+                $"{BeijingTime.InChinese(rule.InForceFrom)}起施行的《{rule.Title}》现在适用于本案，罚款尚未按其计算。"
+                + "请对照核对；如按其计算较轻，请在调查阶段重新裁量。";
         if (caseFile is { CourtBy: { } courtDeadline, State: CaseState.Served or CaseState.InExecution or CaseState.Demanded } && courtDeadline < db.Today)
             warning =
                 $"申请强制执行的期限已于{BeijingTime.InChinese(courtDeadline)}届满（行政强制法第五十三条）。请报告局领导和法制机构，并继续催缴。{warning}";
@@ -79,7 +79,7 @@ internal sealed class ChangedGoal(MattersDb db, CaseLaw law, IDiscretionServices
         var lacks = new List<Lack>();
         foreach (var officer in caseFile.Investigators)
             if (CaseStateMachine.Underway.Contains(caseFile.State) && await services.IsLeaving(officer.PersonId, caseFile.Division, ct))
-                lacks.Add(new($"更换承办人{officer.Name}", "replaceOfficer", "局领导") { Why = "已经或者即将离岗。", PersonId = officer.PersonId });
+                lacks.Add(new($"更换承办人{officer.Name}", "replaceOfficer", "局领导") { Why = "已经或即将离岗。", PersonId = officer.PersonId });
         return lacks;
     }
 }

@@ -38,7 +38,7 @@ internal static class CheckBasis
         one = law.MoveToCauseOf(one, key);
         var candidates = law.ListCandidates(caseFile, one, db.Today);
         if (candidates.FirstOrDefault(c => c.Key == key) is not { } chosen)
-            return Refusal.OfField("no-candidate", "key", "所选依据不在候选之内，请刷新后重新选择。");
+            return Refusal.OfField("no-candidate", "key", "所选依据不在候选范围内，请刷新后重新选择。");
         var recorded = RecordFinding.FindFineBase(await findings.ListForViolation(caseFile, one, ct), chosen, candidates);
         var basis = new LawChoice(chosen, candidates, "", "", db.Now)
         {

@@ -22,12 +22,12 @@ internal static class CountCases
                     $"/cases?{month.ToQueryString(null)}",
                     await Count(new(), new(From: month.From, To: month.To))
                 ),
-                new("待审批", "件", "已提请、还没有批准立案的案件", "/cases?state=filing", await Count(new(), new(State: nameof(CaseState.Filing)))),
+                new("待审批", "件", "已提请、尚未批准立案的案件", "/cases?state=filing", await Count(new(), new(State: nameof(CaseState.Filing)))),
                 new("在办案件", "件", "已立案、还没有结案的案件，终止和移送的不计", "/cases?underway=true", await Count(new(Underway: true), new())),
                 new(
                     "逾期",
                     "件",
-                    "在办案件中，决定、送达或者复查的期限已过的",
+                    "在办案件中，决定、送达或复查的期限已过的",
                     "/cases?underway=true&late=true",
                     await Count(new(Late: true, Underway: true), new())
                 )

@@ -46,9 +46,14 @@ internal sealed class LaterSteps(MattersDb db, CaseLaw law, DiscussionLaw discus
         LaterStep?[] all =
         [
             caseFile.Review is null && staff.Names[CaseDesks.Reviewer] is []
-                ? new("案件审查", "须有调查人员以外的审查人员", "现在没有人能审查本案。请管理员给调查人员以外的一人加上“案件审查”岗位。", $"{Rules}第三十八条")
+                ? new(
+                    "案件审查",
+                    "须有调查人员以外的审查人员",
+                    "目前没有可审查本案的人员。请管理员为调查人员以外的一人添加“案件审查”岗位。",
+                    $"{Rules}第三十八条"
+                )
                 {
-                    Lacks = "还没有审查人员",
+                    Lacks = "尚无审查人员",
                     Path = PeoplePath,
                 }
                 : null,
@@ -57,7 +62,7 @@ internal sealed class LaterSteps(MattersDb db, CaseLaw law, DiscussionLaw discus
             caseFile.LegalReviewStands() ? null : BuildLegalReviewStep(caseFile, staff, legalReview),
             caseFile.DiscussionStands() ? null : BuildDiscussionStep(caseFile, staff),
             agencyRefusal is null
-                ? new("决定", "决定书须写明缴款方式和救济途径", "缴款银行、复议机关和法院已经填好。", "行政处罚法第五十九条")
+                ? new("决定", "决定书须写明缴款方式和救济途径", "缴款银行、复议机关和法院已填写。", "行政处罚法第五十九条")
                 : new("事先告知", "机关信息还不全", agencyRefusal.Message, "行政处罚法第五十九条") { Lacks = "机关信息不全", Path = agencyRefusal.Path },
         ];
         return [.. all.OfType<LaterStep>().OrderBy(each => each.Lacks is null)];
@@ -76,7 +81,7 @@ internal sealed class LaterSteps(MattersDb db, CaseLaw law, DiscussionLaw discus
 
     private static LaterStep? BuildRecheckStep(Case caseFile) =>
         caseFile.Rectification is { ReinspectedOn: null } order
-            ? new("决定", "决定前宜先复查", $"改正期限到{BeijingTime.InChinese(order.Due)}，还没有复查。改正情况会影响罚款数额。", Basis: null)
+            ? new("决定", "决定前宜先复查", $"改正期限到{BeijingTime.InChinese(order.Due)}，尚未复查。改正情况会影响罚款数额。", Basis: null)
             : null;
 
     private static LaterStep BuildLegalReviewStep(Case caseFile, CaseDesks.Staff staff, bool needed)
@@ -85,11 +90,11 @@ internal sealed class LaterSteps(MattersDb db, CaseLaw law, DiscussionLaw discus
         var noReviewer = staff.Names[CaseDesks.Legal] is [];
         var isAwaited = caseFile.AwaitsLegalReview();
         var reviewerNote =
-            noReviewer ? "现在没有人能审核：须另有一人担任“法制审核”，已申请的请局领导批准。"
+            noReviewer ? "目前没有可审核的人员：须另有一人担任“法制审核”，已申请的请局领导批准。"
             : isAwaited ? $"已送{staff.DescribeHolders(CaseDesks.Legal)}。"
             : $"届时送{staff.DescribeHolders(CaseDesks.Legal)}。";
         if (!needed && !isAwaited)
-            return new("法制审核", "法制审核暂不需要", $"经过听证或者案情复杂的须审核，{reviewerNote}", article);
+            return new("法制审核", "法制审核暂不需要", $"经过听证或案情复杂的须审核，{reviewerNote}", article);
         return new(
             "法制审核",
             isAwaited ? "已提请法制审核，等待意见" : "须经法制审核",
@@ -97,7 +102,7 @@ internal sealed class LaterSteps(MattersDb db, CaseLaw law, DiscussionLaw discus
             CaseGuards.ExplainMandatoryReview(caseFile) is null ? null : article
         )
         {
-            Lacks = noReviewer ? "还没有法制审核人员" : null,
+            Lacks = noReviewer ? "尚无法制审核人员" : null,
             Path = noReviewer ? PeoplePath : null,
         };
     }
@@ -106,8 +111,8 @@ internal sealed class LaterSteps(MattersDb db, CaseLaw law, DiscussionLaw discus
     {
         const string ownRuleLabel = "本局规定";
         var headsNote =
-            staff.Voters.Count == 0 ? "名单上还没有负责人" : $"名单上现在只有{string.Concat(staff.Voters.Take(1).Select(each => each.Title + each.Name))}";
-        var shortageNote = staff.Voters.Count < 2 ? $"{headsNote}，请管理员补登副局长，不必开账号。" : "";
+            staff.Voters.Count == 0 ? "名单上尚无负责人" : $"名单上现在只有{string.Concat(staff.Voters.Take(1).Select(each => each.Title + each.Name))}";
+        var shortageNote = staff.Voters.Count < 2 ? $"{headsNote}，请管理员补登副局长，无需开设账号。" : "";
         if (EstimatePenalty(caseFile) is not { } penalty || discussion.DetermineNeed(caseFile, penalty, db.Today) is not { Why: { } why } need)
         {
             var (min, ownRule) = discussion.GetThreshold(caseFile, db.Today);

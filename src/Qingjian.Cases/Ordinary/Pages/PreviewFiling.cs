@@ -100,9 +100,9 @@ internal sealed class PreviewFiling(MattersDb db, CaseOrigin origin, NewCase new
         if (caseFile.Law is null)
             yield return new("法律依据和档次", "调查中对照条文选定", "causeCode");
         if (chosen?.GetTier().Further.Any(each => each is { Order: Ordered.Shall, If: null } && each.Kinds.Contains(PenaltyKinds.Confiscation)) == true)
-            yield return new("违法所得有多少", "条文规定应当没收：合同、销售记录和转账流水");
+            yield return new("违法所得数额", "条文规定应当没收：合同、销售记录和转账流水");
         foreach (var person in request.Responsible?.Persons.Where(each => !string.IsNullOrWhiteSpace(each?.Name)) ?? [])
-            yield return new($"{person.Name.Trim()}负什么责任", "任职文件、分工和本人的询问笔录");
+            yield return new($"{person.Name.Trim()}应负的责任", "任职文件、分工和本人的询问笔录");
         if (caseFile.RestsOnUnreviewedData(evidence))
             yield return new("自动监测数据的审核", "经法制和技术审核才能作为证据");
     }
@@ -110,10 +110,10 @@ internal sealed class PreviewFiling(MattersDb db, CaseOrigin origin, NewCase new
     private static IEnumerable<Gap> ListNoticeGaps(Case caseFile, ProposeFiling.Request request)
     {
         foreach (var word in caseFile.Party.ListMissingFields())
-            yield return new($"当事人的{word}", "决定书必须写明", "party.name");
+            yield return new($"当事人的{word}", "决定书须载明", "party.name");
         foreach (var person in request.Responsible?.Persons.Where(each => !string.IsNullOrWhiteSpace(each?.Name)) ?? [])
             if (string.IsNullOrWhiteSpace(person.IdNumber) || string.IsNullOrWhiteSpace(person.Address))
-                yield return new($"{person.Name.Trim()}的证件号码和住址", "对他的决定书必须写明", "responsible.persons");
+                yield return new($"{person.Name.Trim()}的证件号码和住址", "对其作出的决定书须载明", "responsible.persons");
         if (caseFile.HasTypedBasis())
             yield return new("法制审核确认自填的依据", "不论罚款多少");
     }

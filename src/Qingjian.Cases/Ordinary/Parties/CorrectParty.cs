@@ -39,14 +39,14 @@ internal sealed class CorrectParty(CaseServices services, ISources sources) : Ca
                 "有需要补正的内容",
                 "",
                 it => PartyChange.ListDifferences(it.Case.Party, it.Party).Count == 0,
-                "填写的内容与案卷中的相同，没有需要补正的。"
+                "填写的内容与案卷中的相同，无需补正。"
             ),
             new(
                 "reason-missing",
                 "改动已有内容的，写明依据",
                 "",
                 it => PartyChange.ListDifferences(it.Case.Party, it.Party).Exists(each => each.Replaces) && it.Reason.Length == 0,
-                "改动了已有的内容，请写明依据，例如“与营业执照核对”。"
+                "改动了已有的内容，请填写依据，例如“与营业执照核对”。"
             )
             {
                 Field = "reason",
@@ -56,7 +56,7 @@ internal sealed class CorrectParty(CaseServices services, ISources sources) : Ca
                 "已有处罚决定的，不更换当事人",
                 "",
                 it => (it.Another || it.Renamed) && (it.Case.Decision is not null || it.Case.Daily is not null),
-                "已有处罚决定以现在的当事人作出，不能再更换当事人。决定以后更名、合并或者分立的，请“登记当事人变动”；名称有笔误的，请对决定书“补正文书”；当事人认定错误的，须先撤销决定。"
+                "已有处罚决定以现有当事人作出，不能再更换当事人。决定以后更名、合并或分立的，请“登记当事人变动”；如名称有笔误，请对决定书“补正文书”；当事人认定错误的，须先撤销决定。"
             )
             {
                 Field = "name",
@@ -66,7 +66,7 @@ internal sealed class CorrectParty(CaseServices services, ISources sources) : Ca
                 "调查报告提交以后更换当事人的，须经局领导批准",
                 "",
                 it => it is { Another: true, NeedsHead: false, Case.Report: not null },
-                "调查报告已经提交，审查和告知都是对现在的当事人作出的。更换当事人的，须先退回补充调查。"
+                "调查报告已经提交，审查和告知均是对现有当事人作出的。更换当事人的，须先退回补充调查。"
             )
             {
                 Field = "name",
@@ -77,7 +77,7 @@ internal sealed class CorrectParty(CaseServices services, ISources sources) : Ca
                 && it.Case.EnterpriseId is { } id
                 && await sources.FindEnterprise(id, it.Work.Cancellation) is { CreditCode: { } registered } source
                 && (it.Party.Kind == PartyKind.Person || it.Party.CreditCode != registered)
-                    ? $"本案记在{source.Name}（{registered}）的档案中。档案里的代码有误的，请先更正企业档案；当事人是另一家单位或者个人的，请撤销立案后另行立案。"
+                    ? $"本案记在{source.Name}（{registered}）的档案中。档案中的代码有误的，请先更正企业档案；当事人是另一家单位或个人的，请撤销立案后另行立案。"
                     : null
             )
             {
@@ -85,10 +85,10 @@ internal sealed class CorrectParty(CaseServices services, ISources sources) : Ca
             },
             new(
                 "reason-missing",
-                "更改类别或者身份的，写明依据，报局领导批准",
+                "更改类别或身份的，写明依据，报局领导批准",
                 "",
                 it => it.NeedsHead && it.Reason.Length == 0,
-                "更改当事人的类别或者身份须经局领导批准，请写明依据，例如“与营业执照核对”。"
+                "更改当事人的类别或身份须经局领导批准，请填写依据，例如“与营业执照核对”。"
             )
             {
                 Field = "reason",

@@ -15,16 +15,16 @@ internal static partial class Liability
     public const string AgeArticle = "行政处罚法第三十条",
         CapacityArticle = "行政处罚法第三十一条",
         ChildCondition = "当事人行为时已满十四周岁",
-        YouthCondition = "当事人行为时不满十八周岁的，从轻或者减轻处罚";
+        YouthCondition = "当事人行为时不满十八周岁的，从轻或减轻处罚";
 
-    private const string CapacityDoubt = "案卷提到精神疾病或者智力残疾。请核对当事人行为时能否辨认、控制自己的行为，有没有鉴定意见（行政处罚法第三十一条）。";
+    private const string CapacityDoubt = "案卷提到精神疾病或智力残疾。请核对当事人行为时能否辨认、控制自己的行为，有无鉴定意见（行政处罚法第三十一条）。";
 
     public static readonly Rule<(Case Case, Violation One)> NotChild = new(
         "party-child",
         ChildCondition,
         AgeArticle,
         it => it.Case.Party.IsChildOn(it.One.ActTo),
-        "按身份证号码，当事人行为时不满十四周岁，不予行政处罚。请在调查报告中不建议处罚，由负责人“作出不予处罚决定”；号码有误的，请“补正当事人信息”。"
+        "按身份证号码，当事人行为时不满十四周岁，不予行政处罚。请在调查报告中不建议处罚，由负责人“作出不予处罚决定”；如号码有误，请“补正当事人信息”。"
     );
 
     /// <summary>The rules for a proposed, notified or decided penalty.</summary>
@@ -36,7 +36,7 @@ internal static partial class Liability
             YouthCondition,
             AgeArticle,
             it => it.Case.Party.IsMinorOn(it.One.ActTo) && it.One.Assessment is { Adjustment: not ("从轻" or "减轻") },
-            "按身份证号码，当事人行为时不满十八周岁，应当从轻或者减轻处罚。请重新“裁量”；调查报告已经提交的，须先“退回补充调查”。"
+            "按身份证号码，当事人行为时不满十八周岁，应当从轻或减轻处罚。请重新“裁量”；调查报告已经提交的，须先“退回补充调查”。"
         )
             .ForEach<Proposal>(ListPunished)
             .When(it => it.Penalty.Fine is not null && it.Case.Daily is null),
@@ -64,9 +64,7 @@ internal static partial class Liability
         var ageDoubts = caseFile
             .Violations()
             .Where(one => party.IsChildOn(one.ActFrom) != party.IsChildOn(one.ActTo) || party.IsMinorOn(one.ActFrom) != party.IsMinorOn(one.ActTo))
-            .Select(one =>
-                caseFile.PrefixViolation(one.Number, "当事人在行为期间年满十四周岁或者十八周岁。请核对此前的部分已经不予处罚，或者从轻、减轻处罚。")
-            );
+            .Select(one => caseFile.PrefixViolation(one.Number, "当事人在行为期间年满十四周岁或十八周岁。请核对此前的部分已经不予处罚，或从轻、减轻处罚。"));
         List<string> texts = [caseFile.AllFacts(), .. evidence.Select(piece => piece.Name + piece.Proves)];
         if (party.CountsAs() == PartyKind.Person && party.FindAge(caseFile.ActTo) is null && texts.Exists(MinorityPattern.IsMatch))
             ageDoubts = ageDoubts.Append("案卷提到未成年人，而当事人的证件号码不含出生日期。请核对其行为时的年龄（行政处罚法第三十条）。");

@@ -41,7 +41,7 @@ internal sealed class NameAgent(CaseServices services, FileStore files) : CaseAc
             },
             new("agents-too-many", "最多委托二人", "行政处罚法第六十四条", it =>
                 RemainingAgents(it.Case.Defence!, it.Request) is { Count: >= MaxAgents } staying
-                    ? $"最多委托二人代理，已经委托{string.Join("、", staying.Select(agent => agent.Name))}。更换的，请写明不再委托哪一位。"
+                    ? $"最多委托二人代理，已经委托{string.Join("、", staying.Select(agent => agent.Name))}。如更换，请注明不再委托的代理人。"
                     : null
             )
             {
@@ -55,7 +55,7 @@ internal sealed class NameAgent(CaseServices services, FileStore files) : CaseAc
         var staying = RemainingAgents(defence, request);
         var sheets = await files.Find([.. request.FileIds], work.Cancellation);
         if (sheets.Count != request.FileIds.Distinct().Count())
-            return Refusal.OfField("no-file", "fileIds", "没有找到授权委托书，请重新上传。");
+            return Refusal.OfField("no-file", "fileIds", "未找到授权委托书，请重新上传。");
         foreach (var sheet in sheets)
             work.Audit.AttachFile(sheet.Id, sheet.Sha256, sheet.Size);
         work.Case.Defence = defence with { Agents = [.. staying, new(name, UserInput.Line(request.Post), UserInput.Line(request.Powers), request.FileIds)] };

@@ -27,11 +27,11 @@ internal sealed record PartyInput(PartyForm? Form, string? Name)
     public Outcome<Party> Read(Party? known, string prefix = "party.")
     {
         if (Form is not { } form)
-            return Refusal.OfField("party-form", $"{prefix}form", "请选择当事人类别：法人、其他组织、个体工商户或者自然人。听证门槛和文书写法都取决于它。");
+            return Refusal.OfField("party-form", $"{prefix}form", "请选择当事人类别：法人、其他组织、个体工商户或自然人。听证门槛和文书写法均据此确定。");
         List<Refusal> faults = [];
         var party = ParseParty(faults, form == PartyForm.NaturalPerson, known, prefix);
         if (party.Kind == PartyKind.Person && IsBusinessName(party.Name))
-            faults.Add($"{prefix}name", $"“{party.Name}”不像自然人的姓名。没有营业执照的，请填写实际经营者的姓名；有营业执照的，请按执照选择类别。");
+            faults.Add($"{prefix}name", $"“{party.Name}”可能不是自然人的姓名。如没有营业执照，请填写实际经营者的姓名；如有营业执照，请按执照选择类别。");
         return faults.Join() is { } refusal ? refusal : party;
     }
 
@@ -66,7 +66,7 @@ internal sealed record PartyInput(PartyForm? Form, string? Name)
     {
         var number = CodeText.Normalise(typed, out _);
         if (number.Length > 0 && number != known && (number.Length > 30 || IdentityNumber.IsMistyped(number)))
-            faults.Add(field, "身份证号码校验不对，请对照证件核对。");
+            faults.Add(field, "身份证号码校验未通过，请对照证件核对。");
         return number.Length > 0 ? number : null;
     }
 
@@ -77,7 +77,7 @@ internal sealed record PartyInput(PartyForm? Form, string? Name)
         if (code.Length > 0 && needsCheck && !Vocabulary.CreditCode.Read(code).Try(out _, out var why))
             faults.Add(
                 field,
-                IdentityNumber.IsValid(code) ? "这是身份证号码，不是统一社会信用代码。当事人是个人的，请把类别选为“自然人”。" : why.Message + "。"
+                IdentityNumber.IsValid(code) ? "所填为身份证号码，不是统一社会信用代码。当事人是个人的，请将类别选为“自然人”。" : why.Message + "。"
             );
         return code.Length > 0 ? code : null;
     }

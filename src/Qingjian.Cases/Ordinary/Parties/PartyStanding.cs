@@ -16,7 +16,7 @@ internal enum PartyStatus
 internal sealed partial class PartyStanding(ISources sources)
 {
     public const string Label = "当事人现状",
-        Condition = "当事人没有注销、死亡，也没有被其他单位承受",
+        Condition = "当事人没有注销、死亡，也未被其他单位承受",
         Article = "生态环境行政处罚办法第三十六条";
 
     private const string Ending = "请由负责人“终止调查”；调查报告已经提交的，须先“退回补充调查”。";
@@ -29,7 +29,7 @@ internal sealed partial class PartyStanding(ISources sources)
         "已经确认当事人仍然存续",
         Article,
         status => status == PartyStatus.Ended,
-        "当事人已经注销、合并、分立或者死亡，不能再对其处罚。请承办人先“登记当事人变动”。"
+        "当事人已经注销、合并、分立或死亡，不能再对其处罚。请承办人先“登记当事人变动”。"
     )
     {
         Field = "partyStatus",
@@ -39,9 +39,9 @@ internal sealed partial class PartyStanding(ISources sources)
     public static readonly Rule<(Party Party, string Reason)> EndingFits = new("ground-contradicted", "终止调查的理由与当事人的现状相符", Article, it =>
         !EndingPattern.IsMatch(it.Reason) || it.Party.HasEnded() ? null
         : it.Party.HasSuccessor() ? $"当事人的权利义务已由{it.Party.NameDebtors()}承受，不能因此终止调查。请“补正当事人信息”，以承受人为当事人。"
-        : it.Party.Events is [.., { Kind: PartyEventKind.Exists }] ? "案卷登记当事人仍然存续，不能因此终止调查。此后有变动的，请先“登记当事人变动”。"
+        : it.Party.Events is [.., { Kind: PartyEventKind.Exists }] ? "案卷登记当事人仍然存续，不能因此终止调查。如此后有变动，请先“登记当事人变动”。"
         : it.Party.CountsAs() == PartyKind.Organisation && DeathPattern.IsMatch(it.Reason) && !it.Reason.Contains("注销", StringComparison.Ordinal)
-            ? "当事人是单位，负责人死亡不影响它的责任，不能因此终止调查。请继续调查。"
+            ? "当事人是单位，负责人死亡不影响其责任，不能因此终止调查。请继续调查。"
         : null
     )
     {
@@ -65,7 +65,7 @@ internal sealed partial class PartyStanding(ISources sources)
     public Rule<CaseWork>[] Rules =>
         [
             new("party-ended", Condition, Article, it => CheckExists(it.Case)),
-            new("party-unverified", "案卷或者企业档案显示当事人可能已经终止的，已经核实", Article, async it =>
+            new("party-unverified", "案卷或企业档案显示当事人可能已经终止的，已经核实", Article, async it =>
                 await FindDoubt(it.Case, await it.LoadEvidence(), it.Cancellation) is { } doubt
                     ? $"{doubt}，当事人的现状须先核实。请向登记机关查询后“登记当事人变动”，上传查询结果。"
                     : null
@@ -86,12 +86,12 @@ internal sealed partial class PartyStanding(ISources sources)
         caseFile.Party switch
         {
             { Form: PartyForm.IndividualBusiness } party when party.HasEnded() || SaysEnded(party, caseFile.AllFacts()) =>
-                $"个体工商户已经注销，或者经营者已经死亡。注销的，请“补正当事人信息”，以经营者本人为当事人；死亡的，{Ending}",
-            var party when party.HasEnded() => $"当事人已经注销且没有承受人，或者已经死亡，不能再对其处罚。{Ending}",
+                $"个体工商户已经注销，或经营者已经死亡。如已注销，请“补正当事人信息”，以经营者本人为当事人；死亡的，{Ending}",
+            var party when party.HasEnded() => $"当事人已经注销且没有承受人，或已经死亡，不能再对其处罚。{Ending}",
             var party when party.HasSuccessor() && caseFile.Daily is null =>
                 $"当事人的权利义务已由{party.NameDebtors()}承受，不能再以原名义处罚。请“补正当事人信息”，以承受人为当事人。",
             var party when party.DescribeEvents().Length == 0 && SaysEnded(party, caseFile.AllFacts()) =>
-                "违法事实中写有当事人已经注销或者死亡，不能对其处罚。属实的，请“登记当事人变动”；写错的，请重新“认定违法事实”。",
+                "违法事实中写有当事人已经注销或死亡，不能对其处罚。如属实，请“登记当事人变动”；如记载有误，请重新“认定违法事实”。",
             _ => null,
         };
 
@@ -100,9 +100,9 @@ internal sealed partial class PartyStanding(ISources sources)
     {
         var (party, checkedAt) = (caseFile.Party, caseFile.Party.Events is [.., var last] ? last.RecordedAt : DateTimeOffset.MinValue);
         if (evidence.FirstOrDefault(each => each.AddedAt > checkedAt && SaysEnded(party, $"{each.Name}。{each.Proves}")) is { } piece)
-            return $"证据“{piece.Name}”提到注销或者死亡";
+            return $"证据“{piece.Name}”提到注销或死亡";
         if (caseFile.Defence is { Statement: { } statement } defence && defence.StatedAt > checkedAt && SaysEnded(party, statement.Replace('我', '该')))
-            return "陈述申辩提到注销或者死亡";
+            return "陈述申辩提到注销或死亡";
         return
             party is { Kind: PartyKind.Organisation, Events: null }
             && caseFile.EnterpriseId is { } id

@@ -9,13 +9,13 @@ internal sealed class RecordPartyEvent(CaseServices services) : CaseAction<Recor
 
     internal sealed record Request(
         long Version,
-        [FormField("变动情况", Hint = "分立的，每个承受人登记一次。登记有误的，请按正确的情况重新登记。")] PartyEventKind Kind,
-        [FormField("变动或者核实的日期", NotFuture = true)] DateOnly On,
-        [FormField("证明材料", Hint = "登记机关的查询结果、变更或者注销登记通知书、合并协议、死亡证明等。")] string FileId,
-        [FormField("新名称或者承受人名称", Optional = true, MaxLength = 100)] string? Name = null,
-        [FormField("统一社会信用代码", Optional = true, MaxLength = 30, Hint = "变更名称的不填。")] string? CreditCode = null,
-        [FormField("法定代表人或者负责人", Optional = true, MaxLength = 50, Hint = "变更名称而此项未变的不填。")] string? Representative = null,
-        [FormField("住所", Optional = true, Hint = "变更名称而此项未变的不填。")] string? Address = null
+        [FormField("变动情况", Hint = "分立的，每个承受人登记一次。如登记有误，请按正确的情况重新登记。")] PartyEventKind Kind,
+        [FormField("变动或核实的日期", NotFuture = true)] DateOnly On,
+        [FormField("证明材料", Hint = "登记机关的查询结果、变更或注销登记通知书、合并协议、死亡证明等。")] string FileId,
+        [FormField("新名称或承受人名称", Optional = true, MaxLength = 100)] string? Name = null,
+        [FormField("统一社会信用代码", Optional = true, MaxLength = 30, Hint = "变更名称的无需填写。")] string? CreditCode = null,
+        [FormField("法定代表人或负责人", Optional = true, MaxLength = 50, Hint = "变更名称而此项未变的无需填写。")] string? Representative = null,
+        [FormField("住所", Optional = true, Hint = "变更名称而此项未变的无需填写。")] string? Address = null
     ) : IRequest;
 
     protected override Rule<CaseRequest<Request>>[] RequestRules =>
@@ -26,17 +26,17 @@ internal sealed class RecordPartyEvent(CaseServices services) : CaseAction<Recor
                 "变动的日期不早于违法行为开始之日",
                 "",
                 it => it.Request.On < it.Case.Violations().Min(one => one.ActFrom),
-                "变动早于违法行为，实施行为的不是现在的当事人。请核对日期；当事人认定有误的，请“补正当事人信息”或者撤销后另行立案。"
+                "变动早于违法行为，实施行为的不是现有当事人。请核对日期；如当事人认定有误，请“补正当事人信息”或撤销后另行立案。"
             )
             {
                 Field = "on",
             },
             new(
                 "no-successor",
-                "合并、分立的是法人或者其他组织",
+                "合并、分立的是法人或其他组织",
                 Article,
                 it => IsSuccession(it.Request) && it.Case.Party.CountsAs() == PartyKind.Person,
-                "自然人和个体工商户的处罚不由他人承受。当事人死亡的，请选“注销且无承受人，或者死亡”。"
+                "自然人和个体工商户的处罚不由他人承受。如当事人死亡，请选择“注销且无承受人，或者死亡”。"
             )
             {
                 Field = "kind",
@@ -53,13 +53,13 @@ internal sealed class RecordPartyEvent(CaseServices services) : CaseAction<Recor
             },
             new(
                 "required",
-                "写明新名称，或者承受人的名称、代码、负责人和住所",
+                "写明新名称，或承受人的名称、代码、负责人和住所",
                 Article,
                 it =>
                     IsSuccession(it.Request)
                         ? new[] { it.Request.Name, it.Request.CreditCode, it.Request.Representative, it.Request.Address }.Any(string.IsNullOrWhiteSpace)
                         : it.Request.Kind == PartyEventKind.Renamed && string.IsNullOrWhiteSpace(it.Request.Name),
-                "请填写新名称；有承受人的，请填全其名称、统一社会信用代码、负责人和住所。"
+                "请填写新名称；如有承受人，请完整填写其名称、统一社会信用代码、负责人和住所。"
             )
             {
                 Field = "name",
@@ -75,7 +75,7 @@ internal sealed class RecordPartyEvent(CaseServices services) : CaseAction<Recor
                 "变更名称不改变统一社会信用代码",
                 "",
                 it => it.Request.Kind == PartyEventKind.Renamed && FindRenamed(it.Case.Party, it.Request) is null,
-                "变更名称不改变统一社会信用代码。代码不同的是另一家单位，请按合并或者分立登记；有几个承受人的，请填写更名者的代码。"
+                "变更名称不改变统一社会信用代码。代码不同的是另一家单位，请按合并或分立登记；如有多个承受人，请填写更名者的代码。"
             )
             {
                 Field = "creditCode",
@@ -85,7 +85,7 @@ internal sealed class RecordPartyEvent(CaseServices services) : CaseAction<Recor
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
         if (await work.Files.Find([request.FileId], work.Cancellation) is not [var proof])
-            return Refusal.OfField("no-file", "fileId", "没有找到上传的证明材料，请重新上传。");
+            return Refusal.OfField("no-file", "fileId", "未找到上传的证明材料，请重新上传。");
         work.Audit.AttachFile(proof.Id, proof.Sha256, proof.Size);
         var party = work.Case.Party;
         var renamed = request.Kind == PartyEventKind.Renamed ? FindRenamed(party, request) : null;

@@ -87,15 +87,15 @@ internal sealed record ElementProof(ViolationElement Element, IReadOnlyList<stri
     private static string DescribePresumption(EvidenceSort sort) =>
         sort switch
         {
-            EvidenceSort.Identity => "登记时写明它证明当事人是谁",
-            EvidenceSort.Violation => "登记时写明它证明违法行为",
-            EvidenceSort.Data => "登记时写明它证明数据有效",
-            EvidenceSort.Correction => "是复查或者改正的记录",
+            EvidenceSort.Identity => "登记时注明其证明当事人身份",
+            EvidenceSort.Violation => "登记时注明其证明违法行为",
+            EvidenceSort.Data => "登记时注明其证明数据有效",
+            EvidenceSort.Correction => "是复查或改正的记录",
             EvidenceSort.Record => "笔录记载了检查的时间、地点和所见",
-            EvidenceSort.Site => "是现场情况或者有关人员的陈述",
+            EvidenceSort.Site => "是现场情况或有关人员的陈述",
             EvidenceSort.Verdict => "判定记录写有时段、数值和限值",
             EvidenceSort.Report => "是监测报告",
-            EvidenceSort.Stated => "现场检查时记录了这一项",
+            EvidenceSort.Stated => "现场检查时记录了该项",
             _ => "是询问的记录",
         };
 

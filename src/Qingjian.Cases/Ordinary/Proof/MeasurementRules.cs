@@ -45,8 +45,8 @@ internal sealed record Measurements(
 
     private string DescribeWeakness(HeldResult result, Violation one) =>
         result.Measurement.Verdict.Proof is null ? ""
-        : IsUnrelatedReading(result, one) ? "，但与案由或者违法行为的日期不符"
-        : result.Sample is null ? "，但这次测量不足以认定"
+        : IsUnrelatedReading(result, one) ? "，但与案由或违法行为的日期不符"
+        : result.Sample is null ? "，但本次测量不足以认定"
         : "，但样品不足以认定";
 
     /// <summary>The name of the first such element that nothing in the file can prove.</summary>
@@ -79,7 +79,7 @@ internal sealed record Measurements(
         if (Evidence.Any(each => each.Origin == "verdict") || sampling.Taken < sampling.Demanded || (usedMethod?.Samples is null && sampling.Demanded > 1))
             yield break;
         foreach (var method in Methods.Where(each => sampling.Taken < each.Samples && each.Words.Any(one.Facts.Contains)))
-            yield return $"违法事实认定的是{method.Name}，{method.Standard}要求{method.Samples}个样品，只采了{sampling.Taken}个";
+            yield return $"违法事实认定的是{method.Name}，{method.Standard}要求{method.Samples}个样品，仅采集{sampling.Taken}个";
     }
 }
 
@@ -93,25 +93,25 @@ internal static class MeasurementRules
     [
         new("exceedance-unproven", "没有通过审核的自动监测数据不用于认定超标", ProofArticles, it =>
             it.Unproven is not null && it.Case.MonitorReview is { Faults.Count: > 0 }
-                ? "自动监测数据没有通过审核，已经排除，案卷中又没有监测报告，不能认定超标。审核结论填错的，请重新“审核监控记录”；否则请登记监测报告，或者建议不予处罚。"
+                ? "自动监测数据未通过审核，已经排除，案卷中又没有监测报告，不能认定超标。如审核结论填错，请重新“审核监控记录”；否则请登记监测报告，或建议不予处罚。"
                 : null
         )
         {
             MustKeepHolding = true,
             Defect = 6,
         },
-        new("exceedance-unproven", "认定超标有经过审核的自动监测数据或者监测报告", ProofArticles, it =>
+        new("exceedance-unproven", "认定超标有经过审核的自动监测数据或监测报告", ProofArticles, it =>
             it.Unproven is { } name && it.Case.MonitorReview is not { Faults.Count: > 0 }
-                ? $"“{name}”只能由监测报告或者经过审核的自动监测数据证明，案卷中都没有。询问笔录、照片不能代替；请登记监测报告，或者不在违法事实中认定超标。"
+                ? $"“{name}”只能由监测报告或经过审核的自动监测数据证明，案卷中均没有。询问笔录、照片不能代替；请登记监测报告，或不在违法事实中认定超标。"
                 : null
         )
         {
             MustKeepHolding = true,
             Defect = 6,
         },
-        new("exceedance-gone", "认定超标的，监测结果按现在的数值和限值仍然超标", ProofArticles, it =>
+        new("exceedance-gone", "认定超标的，监测结果按当前的数值和限值仍然超标", ProofArticles, it =>
             it.ListExceedanceProofs().Select(it.DescribeContraryResults).OfType<string>().FirstOrDefault() is { } results
-                ? $"监测结果不能证明超标：{results}。结果或者限值登记有误的，请在样品或者笔录的页面上更正；否则请建议不予处罚，或者撤销立案。"
+                ? $"监测结果不能证明超标：{results}。如结果或限值登记有误，请在样品或笔录的页面上更正；否则请建议不予处罚，或撤销立案。"
                 : null
         )
         {
@@ -123,7 +123,7 @@ internal static class MeasurementRules
                 from each in it.Reports()
                 let faults = each.Sampling is null ? "" : string.Join('；', it.ListFaults(each.Sampling))
                 where faults.Length > 0
-                select $"监测报告“{each.Report.Name}”不能作为认定超标的证据：{faults}。登记有误的，请重新“登记采样情况”；否则请“排除证据”，重新监测。"
+                select $"监测报告“{each.Report.Name}”不能作为认定超标的证据：{faults}。如登记有误，请重新“登记采样情况”；否则请“排除证据”，重新监测。"
             ).FirstOrDefault()
         )
         {
@@ -134,7 +134,7 @@ internal static class MeasurementRules
 
     public static readonly Rule<Measurements> SamplingEntered = new("sampling-unentered", "用于认定超标的监测报告附有采样记录，登记了采样情况", Article, it =>
         it.Reports().FirstOrDefault(each => each.Sampling is null).Report is { } report
-            ? $"监测报告“{report.Name}”还没有采样记录。请“登记采样情况”：采样记录、样品数量、在场人员和监测机构的资质。"
+            ? $"监测报告“{report.Name}”尚无采样记录。请“登记采样情况”：采样记录、样品数量、在场人员和监测机构的资质。"
             : null
     );
 }

@@ -18,18 +18,18 @@ internal sealed partial class RecordSampling(CaseServices services, ElementLaw l
     internal sealed record Request(
         long Version,
         [FormField("监测报告", Code = "no-report", From = SamplingFact.Report)] string EvidenceId,
-        [FormField("采样记录", Optional = true, Hint = "附在报告后面的，请再上传一次那份报告。")] string? FileId,
+        [FormField("采样记录", Optional = true, Hint = "如附在报告后面，请再次上传该报告。")] string? FileId,
         [FormField("采样日期", NotFuture = true, From = SamplingFact.Detail)] DateOnly On,
         [FormField("采样方式", From = SamplingFact.Detail)] string Method,
         [FormField("规定样品数量的标准和条款", Optional = true, From = SamplingFact.Detail)] string? Standard,
         [FormField("标准要求的样品数", Min = 1, Max = 1000, Optional = true, From = SamplingFact.Detail)] int? Demanded,
-        [FormField("实际的样品数", Min = 1, Max = 1000, Hint = "得出这一结果所用的样品或者测量次数。", From = SamplingFact.Detail)] int Taken,
+        [FormField("实际的样品数", Min = 1, Max = 1000, Hint = "得出这一结果所用的样品或测量次数。", From = SamplingFact.Detail)] int Taken,
         [FormField("采样点位", From = SamplingFact.Detail)] string Point,
         [FormField("点位符合排放标准和监测规范", Optional = true, From = SamplingFact.Detail)] bool PointConforms,
         [FormField("采样人员", Hint = "两人以上，用顿号隔开。", From = SamplingFact.Detail)] string Samplers,
         [FormField("采样人员都有上岗资格，记录上的签名和时间已经核对", Optional = true, From = SamplingFact.Detail)] bool SamplersQualified,
         [FormField("当事人是否在场", From = SamplingFact.Detail)] Attendance Attendance,
-        [FormField("在场人或者见证人", Optional = true, Hint = "写明身份；全程录像的写明录像的名称。", From = SamplingFact.Detail)] string? Attended,
+        [FormField("在场人或见证人", Optional = true, Hint = "写明身份；全程录像的写明录像的名称。", From = SamplingFact.Detail)] string? Attended,
         [FormField("监测机构", From = SamplingFact.Laboratory)] string Laboratory,
         [FormField("资质认定证书（CMA）编号", From = SamplingFact.Certificate)] string Accreditation,
         [FormField("证书有效期至", From = SamplingFact.Certificate)] DateOnly AccreditedUntil,
@@ -50,7 +50,7 @@ internal sealed partial class RecordSampling(CaseServices services, ElementLaw l
                 "是本案的监测报告",
                 "",
                 async it => !(await it.Work.LoadEvidence()).Any(each => each.MonitoringReport && each.Id == it.Request.EvidenceId),
-                "没有找到这份监测报告，或者它已经排除，请刷新后再选。"
+                "未找到该监测报告，或已被排除，请刷新后重新选择。"
             )
             {
                 Field = "evidenceId",
@@ -71,7 +71,7 @@ internal sealed partial class RecordSampling(CaseServices services, ElementLaw l
                 "其他采样方式写明标准和它要求的样品数",
                 "",
                 it => FindMethod(it) is { Samples: null } && (it.Request.Demanded is null || string.IsNullOrWhiteSpace(it.Request.Standard)),
-                "请写明规定样品数量的标准和条款，以及它要求几个样品。"
+                "请填写规定样品数量的标准和条款，以及其要求的样品数。"
             )
             {
                 Field = "standard",
@@ -88,10 +88,10 @@ internal sealed partial class RecordSampling(CaseServices services, ElementLaw l
             },
             new(
                 "required",
-                "写明在场人或者见证人",
+                "写明在场人或见证人",
                 "",
                 it => it.Request.Attendance != Attendance.Nobody && string.IsNullOrWhiteSpace(it.Request.Attended),
-                "请写明在场人或者见证人。"
+                "请填写在场人或见证人。"
             )
             {
                 Field = "attended",
@@ -127,7 +127,7 @@ internal sealed partial class RecordSampling(CaseServices services, ElementLaw l
             return Refusal.OfField("required", "fileId", "请上传采样记录。没有采样记录的报告不能用来认定超标。");
         var known = sampled?.DescribeSampling();
         if (known?.Method is { } recorded && recorded != request.Method)
-            return Refusal.OfField("sampling-differs", "method", "采样方式与样品的采样记录不一致，请刷新后再填。");
+            return Refusal.OfField("sampling-differs", "method", "采样方式与样品的采样记录不一致，请刷新后重新填写。");
         var method = law.SamplingMethods(work.Case.ActTo).Single(each => each.Id == request.Method);
         var sampling = new Sampling(
             report.Id,

@@ -40,10 +40,10 @@ internal sealed record Sampling(
         {
             (bool Found, string Words)[] all =
             [
-                (Taken < Demanded, $"{Standard}要求{Demanded}个样品，只采了{Taken}个"),
+                (Taken < Demanded, $"{Standard}要求{Demanded}个样品，仅采集{Taken}个"),
                 (!PointConforms, "采样点位不符合监测规范"),
                 (!SamplersQualified, "采样人员没有相应的上岗资格"),
-                (Attendance == Attendance.Nobody, "采样时当事人不在场，也没有见证人或者全程录像"),
+                (Attendance == Attendance.Nobody, "采样时当事人不在场，也没有见证人或全程录像"),
                 (AccreditedUntil < On, "监测机构的资质认定证书在采样时已经过期"),
                 (!Covered, "监测项目和方法不在资质认定的范围内"),
             ];

@@ -24,7 +24,7 @@ internal sealed partial class SiteDataRule(MattersDb db, IExceedances exceedance
         );
 
     public async Task<IEnumerable<string>> ListDoubts(Proposal it) =>
-        (await ListConflicts(it)).Select(each => $"现场监测结果达标（{each.Said}），自动监测数据却超标。请核对两者是否属于同一时段，同一时段以现场数据为准。");
+        (await ListConflicts(it)).Select(each => $"现场监测结果达标（{each.Said}），但自动监测数据超标。请核对两者是否属于同一时段，同一时段以现场数据为准。");
 
     private async Task<List<Conflict>> ListConflicts(Proposal it)
     {

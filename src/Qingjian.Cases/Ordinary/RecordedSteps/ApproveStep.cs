@@ -13,7 +13,7 @@ internal sealed class ApproveStep(CaseServices services, StepRules rules, PutSte
         [
             new(
                 "same-person",
-                "审批人不是本案的承办人或者提请人",
+                "审批人不是本案的承办人或提请人",
                 "",
                 it => it.Work.ByHandler || it.Caller.Is(it.Procedure.ProposedBy),
                 "承办人不得审批自己提出的事项。请由其他负责人办理。"
@@ -27,7 +27,7 @@ internal sealed class ApproveStep(CaseServices services, StepRules rules, PutSte
     protected override Rule<ProcedureWork<RecordedStep>>[] Rules =>
         [
             .. HeadRules,
-            new("step-fallen", "事项所依据的处罚决定仍然有效", "", it => !it.Procedure.Stands(it.Case), "该事项所依据的处罚决定已被撤销或者变更。请不予批准。"),
+            new("step-fallen", "事项所依据的处罚决定仍然有效", "", it => !it.Procedure.Stands(it.Case), "该事项所依据的处罚决定已被撤销或变更。请不予批准。"),
         ];
 
     protected override IEnumerable<RuleHeading> ResultRules => rules.Conditions;

@@ -19,7 +19,7 @@ internal sealed class RecordStep(CaseServices services, StepLaw law, StepRules r
 
     protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
-            new("step-kind", "事项是现行法规规定的", "", it => FindKind(it) is null, "没有这一事项。请从列表中选择。") { Field = "kind" },
+            new("step-kind", "事项是现行法规规定的", "", it => FindKind(it) is null, "未找到该事项。请从列表中选择。") { Field = "kind" },
             new("step-answer", "事项要求的内容已经填写", "", it =>
             {
                 List<Refusal> faults = [];

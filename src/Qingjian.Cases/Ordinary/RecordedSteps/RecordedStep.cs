@@ -75,7 +75,7 @@ internal sealed class RecordedStep : SubProcedure, IStateful<StepState>
         };
 
     public override string? DescribeClosingBlocker() =>
-        State is Proposed or Unserved || (State == Open && Kind.BlocksClosing) ? $"办完“{Name}”（现为“{State.InChinese()}”）" : null;
+        State is Proposed or Unserved || (State == Open && Kind.BlocksClosing) ? $"办结“{Name}”（现为“{State.InChinese()}”）" : null;
 
     private IEnumerable<InboxEntry> ListInboxEntries() =>
         State switch

@@ -24,7 +24,7 @@ internal sealed partial class StepAnswerRules(Statutes statutes, EnforcementTime
                 )
             ),
             new("step-basis", "强制拆除有法律的授权", "", it =>
-                CheckBasis(it, "授予强制拆除权的法律条文", "强制拆除", "只有法律授权本机关的，才能自行强制拆除。没有授权的，请申请人民法院强制执行。")
+                CheckBasis(it, "授予强制拆除权的法律条文", "强制拆除", "只有法律授权本机关的，才能自行强制拆除。如没有授权，请申请人民法院强制执行。")
             ),
             new("step-goods", "只有责令改正决定要求拆除的，公告的对象以该决定所列为限", "", CheckDemolishedThings),
             new("step-successor", "以没有义务承受人为由的，案卷中没有承受人", "", CheckNoSuccessor),
@@ -70,7 +70,7 @@ internal sealed partial class StepAnswerRules(Statutes statutes, EnforcementTime
             return null;
         var things = answer.Words.Split(['、', '，', '；', '。', '\n'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
         return things.FirstOrDefault(thing => !caseFile.Orders().Exists(order => order.Content.Contains(thing, StringComparison.Ordinal))) is { } other
-            ? $"责令改正决定没有责令拆除“{other}”。请按该决定的原文填写，多项的用顿号分隔。"
+            ? $"责令改正决定未责令拆除“{other}”。请按该决定的原文填写，多项的用顿号分隔。"
             : null;
     }
 

@@ -78,13 +78,13 @@ internal sealed class StepNeeds(Debts debts, EnforcementTimes times)
             StepNeed.MoneyOwed when await debts.GetAmountOwed(work) <= Money.Zero => "本案没有尚未缴清的款项。",
             StepNeed.LateFeeOwed when !((await LoadDebt(work))?.LateFee > Money.Zero) => "本案没有尚未缴纳的加处罚款。",
             StepNeed.OnlyUnclaimedFeeOwed => await CheckOnlyUnclaimedFee(work),
-            StepNeed.NothingOwed when await debts.GetAmountOwed(work) > Money.Zero => "本案还有款项没有缴清，金钱义务不因标的灭失而免除。",
+            StepNeed.NothingOwed when await debts.GetAmountOwed(work) > Money.Zero => "本案尚有款项未缴清，金钱义务不因标的灭失而免除。",
             StepNeed.OrderTermOver when caseFile.Rectification is { ReinspectedOn: null } order && work.Today <= order.Due =>
                 $"责令改正的期限至{BeijingTime.InChinese(order.Due)}，尚未届满。",
-            StepNeed.DutyOpen when !OtherDuties.IsAnyOpen(caseFile) => "本案没有尚未履行的责令改正或者罚款以外的处罚。",
+            StepNeed.DutyOpen when !OtherDuties.IsAnyOpen(caseFile) => "本案没有尚未履行的责令改正或罚款以外的处罚。",
             StepNeed.Unperformed when !OtherDuties.IsAnyOpen(caseFile) && await debts.GetAmountOwed(work) <= Money.Zero => "本案没有尚未履行的义务。",
             StepNeed.GoodsConfiscated when !OtherDuties.ConfiscatesGoods(caseFile) => "处罚决定没有没收非法财物。",
-            StepNeed.DemolitionOrdered when !OrdersDemolition(caseFile) => "处罚决定和责令改正决定都没有责令拆除。",
+            StepNeed.DemolitionOrdered when !OrdersDemolition(caseFile) => "处罚决定和责令改正决定都未责令拆除。",
             StepNeed.GoodsHeld when !(await work.SubProcedures()).Any(procedure => procedure.HoldsGoods()) => "本案没有仍在查封、扣押的财物。",
             StepNeed.RestitutionOwed when Restitution.FindOwed(caseFile) is null => "本案没有因处罚决定被撤销而须返还的证件、财物。",
             StepNeed.DemandRunning when execution.DemandedOn is null || await times.IsDemandOver(work) => "本案不在催告期间。",
@@ -94,9 +94,9 @@ internal sealed class StepNeeds(Debts debts, EnforcementTimes times)
             StepNeed.NeverContested when execution.Contests is [var contest, ..] => $"当事人已经提出{contest.Word}，应当申请人民法院强制执行。",
             StepNeed.ContestOver => await times.CheckContestOver(work),
             StepNeed.CourtTimeOpen => await times.CheckCourtDeadline(work),
-            StepNeed.DeferralGranted when execution.Deferral?.Plan is not [_, ..] => "本案没有批准延期或者分期缴纳。",
+            StepNeed.DeferralGranted when execution.Deferral?.Plan is not [_, ..] => "本案未批准延期或分期缴纳。",
             StepNeed.PartyIsPerson when caseFile.Party.CountsAs() != PartyKind.Person && !caseFile.Party.MayBeCitizen() => "当事人不是公民。",
-            StepNeed.PartyIsOrganisation when caseFile.Party.CountsAs() == PartyKind.Person => "当事人不是法人或者其他组织。",
+            StepNeed.PartyIsOrganisation when caseFile.Party.CountsAs() == PartyKind.Person => "当事人不是法人或其他组织。",
             StepNeed.OrdinaryCase when caseFile.OnTheSpot => "本事项不适用于当场处罚。",
             _ => null,
         };
@@ -109,7 +109,7 @@ internal sealed class StepNeeds(Debts debts, EnforcementTimes times)
     private async Task<string?> CheckOnlyUnclaimedFee(CaseWork work) =>
         await LoadDebt(work) is { } debt && debt.Total > debt.LateFee ? "罚款本身尚未缴清。"
         : work.Case.Execution?.DemandedOn is not null || (await work.ListSteps("late-fee-decision")).Count > 0
-            ? "加处罚款已经催告或者决定，只能通过执行协议减免。"
+            ? "加处罚款已经催告或决定，只能通过执行协议减免。"
         : null;
 
     private Task<Debt?> LoadDebt(CaseWork work) => work.LoadOnce(() => debts.LoadDebt(work.Case, work.Today, work.Cancellation));

@@ -86,7 +86,7 @@ internal sealed partial record StepQuestion(string Label, StepQuestionType Type)
     private string DescribeWanted() =>
         Type switch
         {
-            StepQuestionType.Day or StepQuestionType.Moment => $"请选择{Label}，{(Future ? "不得早于今天" : "不得晚于现在")}。",
+            StepQuestionType.Day or StepQuestionType.Moment => $"请选择{Label}，{(Future ? "不得早于今天" : "不得晚于当前时间")}。",
             StepQuestionType.Money => $"请填写{Label}，以元为单位，最多两位小数。",
             StepQuestionType.Choice => $"请从列表中选择{Label}。",
             StepQuestionType.Tick => $"请核实后勾选“{Label}”；不符合的，不能办理本事项。",

@@ -23,7 +23,7 @@ internal sealed class StepRules(StepLaw law, StepNeeds needs, StepAnswerRules an
             new("step-order", "应当在先的事项已经办理和送达，其期限已经届满", "", CheckOrder),
             new("step-twice", "同一事项没有正在办理", "", CheckNotTwice),
             new("step-late", "在该事项的法定期限以内", "", CheckInTime),
-            new("step-hours", "强制执行不在夜间或者节假日实施，情况紧急的除外", "行政强制法第四十三条", CheckHours),
+            new("step-hours", "强制执行不在夜间或节假日实施，情况紧急的除外", "行政强制法第四十三条", CheckHours),
             new("step-amount", "数额与尚欠的款项相符", "", CheckAmount),
             .. answers.Rules,
         ];
@@ -101,7 +101,7 @@ internal sealed class StepRules(StepLaw law, StepNeeds needs, StepAnswerRules an
             && (other.State == StepState.Proposed || (it.Kind.Once && other.State is StepState.Unserved or StepState.Open))
         )
             is { } pending
-            ? $"本案已有一项“{pending.Name}”，现为“{pending.State.InChinese()}”。请先办结或者撤销该事项。"
+            ? $"本案已有一项“{pending.Name}”，现为“{pending.State.InChinese()}”。请先办结或撤销该事项。"
             : null;
 
     private static async Task<string?> CheckInTime(StepOnCase it) =>
@@ -120,7 +120,7 @@ internal sealed class StepRules(StepLaw law, StepNeeds needs, StepAnswerRules an
             hour < hours.From || hour >= hours.Until ? "夜间"
             : book.Calendar.FindDay(answer.ReadDay()) is { IsWorkday: false } ? "节假日"
             : null;
-        return forbidden is null ? null : $"{answer.Words}是{forbidden}，不得实施强制执行。请另定时间；情况紧急的，请填写“{hours.Unless}”。";
+        return forbidden is null ? null : $"{answer.Words}是{forbidden}，不得实施强制执行。请另定时间；如情况紧急，请填写“{hours.Unless}”。";
     }
 
     private async Task<string?> CheckAmount(StepOnCase it)

@@ -83,9 +83,9 @@ internal sealed class LinkedCases(MattersDb db, CaseLaw law, Clocks clocks)
         if (typed.Count is 0 or > MaxPersons)
             return Refusal.OfField("no-responsible", $"{prefix}persons", $"请填写责任人员，一次最多{MaxPersons}人。");
         if (ListLiableViolations(caseFile).Count == 0)
-            return Refusal.OfField("no-persons-fine", $"{prefix}persons", "所选案由和档次的条文没有规定对责任人员罚款，不能对责任人员立案。");
+            return Refusal.OfField("no-persons-fine", $"{prefix}persons", "所选案由和档次的条文未规定对责任人员罚款，不能对责任人员立案。");
         if (caseFile.Party is { Kind: PartyKind.Person, Post: null, Form: not null })
-            return Refusal.OfField("no-firm", $"{prefix}persons", "当事人是自然人，没有单位的责任人员。只处罚责任人员的，当事人一栏请填写他所在的单位。");
+            return Refusal.OfField("no-firm", $"{prefix}persons", "当事人是自然人，没有单位的责任人员。只处罚责任人员的，当事人一栏请填写其所在的单位。");
         var persons = new List<Party>();
         foreach (var one in typed)
         {
@@ -93,12 +93,12 @@ internal sealed class LinkedCases(MattersDb db, CaseLaw law, Clocks clocks)
             if (!one.Read(caseFile.Party.Post?.Firm ?? caseFile.Party.Name, field).Try(out var person, out var why))
                 return why;
             if (persons.Exists(each => each.IsSamePerson(person)))
-                return Refusal.OfField("act-twice", $"{field}name", $"{person.Name}填写了两次。");
+                return Refusal.OfField("act-twice", $"{field}name", $"{person.Name}重复填写。");
             if (
                 caseFile.Party is { Form: PartyForm.IndividualBusiness } trader
                 && UserInput.NameKey(trader.LegalRepresentative ?? "") == UserInput.NameKey(person.Name)
             )
-                return Refusal.OfField("act-twice", $"{field}name", "个体工商户的罚款由经营者本人承担，不能再把他作为责任人员罚款（行政处罚法第二十九条）。");
+                return Refusal.OfField("act-twice", $"{field}name", "个体工商户的罚款由经营者本人承担，不能再将其作为责任人员罚款（行政处罚法第二十九条）。");
             persons.Add(person);
         }
         return persons;

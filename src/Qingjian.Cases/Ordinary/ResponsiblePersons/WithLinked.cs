@@ -11,7 +11,7 @@ internal static class WithLinked
         var filings = await work.Db.Set<Case>().Where(each => each.FirmCaseId == id && each.State == CaseState.Filing).ToListAsync(work.Cancellation);
         foreach (var other in filings.Where(isWaiting).OrderBy(each => work.Case.Linked.FindIndex(linked => linked.Id == each.Id)))
             if (await work.RunAction<Case, TAction, TRequest>(other, buildRequest(other)) is { } why)
-                return why with { Message = $"对{other.Party.Name}的立案：{why.Message}不想一并办理的，请取消勾选。" };
+                return why with { Message = $"对{other.Party.Name}的立案：{why.Message}如不一并办理，请取消勾选。" };
         return null;
     }
 }

@@ -16,14 +16,14 @@ internal static partial class AdoptedPleas
 
     public static readonly Rule<Deciding>[] Rules =
     [
-        new("plea-not-followed", "采纳了事实、依据或者数额有误的意见的，已经作出相应改变", Article, it =>
+        new("plea-not-followed", "采纳了事实、依据或数额有误的意见的，已经作出相应改变", Article, it =>
             ListWithoutEffect(it).FirstOrDefault(finding => FaultPattern.IsMatch(finding.Argument)) is { } finding
-                ? $"已经采纳“{finding.Argument.TrimEnd('。')}”的意见，认定的事实、依据和处罚却没有改变。请降低罚款，或者退回调查后改正；不应处罚的，请“作出不予处罚决定”。"
+                ? $"已经采纳“{finding.Argument.TrimEnd('。')}”的意见，认定的事实、依据和处罚均未改变。请降低罚款，或退回调查后改正；如不应处罚，请“作出不予处罚决定”。"
                 : null
         ),
         new("plea-effect", "采纳意见而处罚不变的，写明理由", Article, it =>
             string.IsNullOrWhiteSpace(it.Effect) && ListWithoutEffect(it).FirstOrDefault() is { } finding
-                ? $"已经采纳“{finding.Argument.TrimEnd('。')}”的意见，处罚却与告知的相同。请降低罚款，或者填写处罚不变的理由。"
+                ? $"已经采纳“{finding.Argument.TrimEnd('。')}”的意见，但处罚与告知的相同。请降低罚款，或填写处罚不变的理由。"
                 : null
         )
         {

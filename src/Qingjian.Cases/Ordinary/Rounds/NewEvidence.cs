@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Ordinary.Rounds;
 internal static partial class NewEvidence
 {
     /// <summary>What does not count, as a sentence of a refusal.</summary>
-    public const string Advice = "身份材料、申辩材料和重复登记的文件不是新的证据；书证请在“对应证据”中勾选它证明的要件。";
+    public const string Advice = "身份材料、申辩材料和重复登记的文件不是新的证据；书证请在“对应证据”中勾选其证明的要件。";
 
     [GeneratedRegex("身份证|身份证明|营业执照|户口|护照|授权委托书|送达地址|送达回证|执法证")]
     private static partial Regex IdentityPaperPattern { get; }

@@ -12,7 +12,7 @@ internal sealed class RoundRules(PenaltyRules penalties)
 {
     /// <summary>The penalty does not rise after a plea, a review or a suit unless the file shows another cause.</summary>
     public Rule<Proposal> NotHeavier =>
-        new("heavier-than-before", "当事人申辩、听证、复议或者起诉以后，没有新的事实和证据的，不加重处罚", "行政处罚法第四十五条第二款", async it =>
+        new("heavier-than-before", "当事人申辩、听证、复议或起诉以后，没有新的事实和证据的，不加重处罚", "行政处罚法第四十五条第二款", async it =>
         {
             foreach (var (source, round) in await ListExceededRounds(it.Work, it.Penalty))
                 if (!await HasOtherCause(it, source, round))
@@ -35,13 +35,13 @@ internal sealed class RoundRules(PenaltyRules penalties)
     public static async Task<IEnumerable<string>> ListDoubts(CaseWork work, Penalty proposed) =>
         [
             .. from each in await ListExceededRounds(work, proposed)
-            select $"{DescribeRound(each.Round)}，现在建议的处罚更重。请核对加重的部分确有新的事实、证据或者法定依据，与当事人的申辩和救济无关。",
+            select $"{DescribeRound(each.Round)}，本次建议的处罚更重。请核对加重的部分确有新的事实、证据或法定依据，与当事人的申辩和救济无关。",
             .. from each in await ListFaultedDecisions(work)
             select $"{each.Undone.Decision.Number}因{each.Undone.Ground.InChinese()}被{each.Undone.How.InChinese()}。请核对其中指出的问题已经纠正。",
             .. from source in await CaseOnAct.ListFor(work)
             from answer in source.Case.ListRoundsOfParty().SelectMany(round => round.ListAnswers())
             where answer is { Accepted: true, Partly: not true } && PardonGrounds.SaysNoFault(answer.Argument)
-            select "此前已经采纳当事人没有主观过错的意见。请核对重新调查的证据足以推翻该意见，或者该意见只涉及不再处罚的行为。",
+            select "此前已经采纳当事人没有主观过错的意见。请核对重新调查的证据足以推翻该意见，或该意见只涉及不再处罚的行为。",
             .. from each in await CaseOnAct.ListFor(work)
             let why = each.Case.ExplainEarlierReviewNeed()
             where each.Case.Id != work.Case.Id && why is not null
@@ -82,16 +82,16 @@ internal sealed class RoundRules(PenaltyRules penalties)
     private static string DescribeRemedy(UndoneGround ground) =>
         ground switch
         {
-            UndoneGround.Evidence => $"请退回调查，补充证明违法行为的证据，或者只认定已有证据的部分。{NewEvidence.Advice}",
+            UndoneGround.Evidence => $"请退回调查，补充证明违法行为的证据，或只认定已有证据的部分。{NewEvidence.Advice}",
             UndoneGround.BeyondPower or UndoneGround.NoAuthority =>
-                "降低数额或者补充证据不能弥补没有职权。请改用本机关有权适用的依据、删去越权的处罚种类或者报请指定管辖；都不能的，请移送有权机关。",
-            _ => "请退回调查，补充证据、改正依据，或者重新裁量。",
+                "降低数额或补充证据不能弥补没有职权。请改用本机关有权适用的依据、删去越权的处罚种类或报请指定管辖；如均不可行，请移送有权机关。",
+            _ => "请退回调查，补充证据、改正依据，或重新裁量。",
         };
 
     private static string DescribeRound(EarlierRound round) =>
         round.Decision is { } decision
-            ? $"{decision.Number}的处罚是{CaseText.PenaltyLine(decision.Penalty)}，{(round.Contested ? "经复议或者诉讼被纠正" : "当事人曾经申辩或者要求听证")}"
-            : $"此前告知的处罚是{CaseText.PenaltyLine(round.Notice!.Penalty)}，当事人随后申辩或者要求听证";
+            ? $"{decision.Number}的处罚是{CaseText.PenaltyLine(decision.Penalty)}，{(round.Contested ? "经复议或诉讼被纠正" : "当事人曾经申辩或要求听证")}"
+            : $"此前告知的处罚是{CaseText.PenaltyLine(round.Notice!.Penalty)}，当事人随后申辩或要求听证";
 
     private async Task<bool> HasOtherCause(Proposal it, CaseOnAct source, EarlierRound round)
     {

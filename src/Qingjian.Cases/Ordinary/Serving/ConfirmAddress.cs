@@ -12,7 +12,7 @@ internal sealed class ConfirmAddress(CaseServices services) : CaseAction<Confirm
         [FormField("送达地址", From = PartyFact.Address)] string Address,
         [FormField("收件人", MaxLength = 40, From = PartyFact.Receiver)] string Receiver,
         [FormField("电话", MaxLength = 40, Phone = true, From = PartyFact.ReceiverPhone)] string Phone,
-        [FormField("同意电子送达的地址", Optional = true, MaxLength = 100, Hint = "传真、电子邮箱或者手机号码；当事人不同意电子送达的留空")]
+        [FormField("同意电子送达的地址", Optional = true, MaxLength = 100, Hint = "传真、电子邮箱或手机号码；当事人不同意电子送达的留空")]
             string? Electronic = null
     ) : IRequest;
 

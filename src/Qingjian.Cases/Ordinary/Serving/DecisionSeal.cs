@@ -24,10 +24,10 @@ internal static class DecisionSeal
         },
         new(
             "stamp-refused",
-            "决定书的用印申请没有被退回",
+            "决定书的用印申请未被退回",
             Article,
             it => it.Work.Db.IsStampRefused(it.Work.Sheet, it.Work.Cancellation),
-            "该决定书的用印申请已被退回，不能送达。请重新申请用印；已改盖实体印章的，请先撤回用印申请。"
+            "该决定书的用印申请已被退回，不能送达。请重新申请用印；如已改盖实体印章，请先撤回用印申请。"
         ),
     ];
 }

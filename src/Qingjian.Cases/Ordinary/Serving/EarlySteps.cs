@@ -21,7 +21,7 @@ internal static class EarlySteps
             if (caseFile.Notice?.ReceivedOn > decision.On)
                 yield return $"{decision.Number}在事先告知书送达以前作出（行政处罚法第六十二条）";
             else if (window is not null && HearingRules.WaitingRules.FindFirstBroken(new(caseFile, window, decision.On))?.Code == "window-open")
-                yield return $"陈述申辩期限至{window.Shown}，当事人没有放弃，{decision.Number}在届满前作出（生态环境行政处罚办法第四十四条）";
+                yield return $"陈述申辩期限至{window.Shown}，当事人未放弃，{decision.Number}在届满前作出（生态环境行政处罚办法第四十四条）";
             if (papers.Any(paper => paper.Code == PaperCode.ResultNotice && paper.IssuedAt <= decision.At && paper.Service?.ReceivedOn > decision.On))
                 yield return $"{decision.Number}在监测结果告知当事人以前作出";
         }

@@ -44,7 +44,7 @@ internal sealed class FileSignedAddress(CaseServices services, FileStore files) 
         var address = (await ServiceAddress.ListForCase(work))[0];
         var sheets = await files.Find([.. request.FileIds], work.Cancellation);
         if (sheets.Count != request.FileIds.Distinct().Count())
-            return Refusal.OfField("no-file", "fileIds", "有附件没有找到，请重新上传。");
+            return Refusal.OfField("no-file", "fileIds", "部分附件未找到，请重新上传。");
         var paper = await work.Db.Set<Paper>().AsNoTracking().SingleAsync(each => each.Id == address.PaperId, work.Cancellation);
         await work.Db.AddSignedCopy(paper, [.. sheets.OrderBy(sheet => request.FileIds.ToList().IndexOf(sheet.Id))], work.Audit, work.Cancellation);
         address.SignedOn = request.SignedOn;

@@ -14,7 +14,7 @@ internal sealed class InviteToConfirm(CaseServices services) : CaseAction<EmptyR
                 "没有等待答复的邀请",
                 "",
                 it => PortalInbox.UnansweredInvitations(it.Db).AnyAsync(step => step.ObjectId == it.Case.Id, it.Cancellation),
-                "已经请当事人确认，正在等它答复。请电话提醒，或者改用其他方式送达。"
+                "已经请当事人确认，正在等待答复。请电话提醒，或改用其他方式送达。"
             ),
         ];
 

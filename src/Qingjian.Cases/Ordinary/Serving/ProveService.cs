@@ -13,7 +13,7 @@ internal sealed class ProveService(CaseServices services) : PaperAction<ProveSer
     ) : IRequest;
 
     protected override Rule<CaseWork>[] PaperRules =>
-        [new("not-served", "文书已经登记送达", "", it => it.Sheet is { Service: null } paper ? $"《{paper.Title}》还没有登记送达，请先登记。" : null)];
+        [new("not-served", "文书已经登记送达", "", it => it.Sheet is { Service: null } paper ? $"《{paper.Title}》尚未登记送达，请先登记。" : null)];
 
     protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
@@ -22,7 +22,7 @@ internal sealed class ProveService(CaseServices services) : PaperAction<ProveSer
                 "更换凭证的，写明理由",
                 "",
                 it => it.Work.Sheet.Service!.ProofFileId is not null && string.IsNullOrWhiteSpace(it.Request.Reason),
-                "已有送达凭证，请写明更换的理由。"
+                "已有送达凭证，请填写更换的理由。"
             )
             {
                 Field = "reason",
@@ -34,7 +34,7 @@ internal sealed class ProveService(CaseServices services) : PaperAction<ProveSer
         var service = paper.Service!;
         var replaces = service.ProofFileId is not null;
         if (await work.Files.Find([request.FileId], work.Cancellation) is not [var stored])
-            return Refusal.OfField("no-file", "fileId", "没有找到上传的送达凭证，请重新上传。");
+            return Refusal.OfField("no-file", "fileId", "未找到上传的送达凭证，请重新上传。");
         work.Audit.AttachFile(stored.Id, stored.Sha256, stored.Size);
         paper.Service = service with { ProofFileId = stored.Id };
         work.AddHistory(

@@ -18,7 +18,7 @@ internal sealed record StandIn(string? Name, string? Relation, DateOnly On, bool
 /// <summary>Who may take a paper for the party, and who may witness that it was left (处罚法 art 61, which refers to the 民事诉讼法).</summary>
 internal static partial class Receivers
 {
-    public const string Condition = "收件人是当事人，或者依法可以代收的人",
+    public const string Condition = "收件人是当事人，或依法可以代收的人",
         Article = "《行政处罚法》第六十一条";
 
     // From this age a person who earns a living has full civil capacity, which the program cannot know.
@@ -36,10 +36,10 @@ internal static partial class Receivers
         },
         new(
             "witness-unlawful",
-            "见证人不是办案人员、送达人或者收件人",
+            "见证人不是办案人员、送达人或收件人",
             Article,
             it => it.Ask.Method == ServiceMethod.Left && IsInterested(it.Ask.Witness, [.. ListOfficials(it.Work, it.Ask), it.Ask.Receiver]),
-            "办案人员、送达人和收件人不能作见证人。请邀请基层组织或者所在单位的代表见证；或者不填见证人，上传送达过程的照片、录像。"
+            "办案人员、送达人和收件人不能作见证人。请邀请基层组织或所在单位的代表见证；或不填见证人，上传送达过程的照片、录像。"
         )
         {
             Field = "witness",
@@ -98,13 +98,13 @@ internal static partial class Receivers
         )
             return work.Case.Defence?.Agents.Any(each => IsNamed(each.Name)) == true || (AuthorityPattern.IsMatch(relation) && person.HasProof)
                 ? null
-                : "案卷中没有该代理人或者代收人的记载。请在关系中写明授权的凭据，例如“委托代理人，授权委托书”，并随送达凭证上传。";
+                : "案卷中没有该代理人或代收人的记载。请在关系中写明授权的凭据，例如“委托代理人，授权委托书”，并随送达凭证上传。";
         if (IsStranger(words))
             return $"此人不能代当事人签收。{ListLawfulKinds(isPerson, hasStaff)}";
         if (relation is "本人" or "法定代表人" or "经营者")
             return work.Case.OnTheSpot && !isPerson
                 ? null
-                : $"案卷中的{(party.Kind == PartyKind.Person ? "当事人" : party.Words().Representative)}不是{name}。请核对签收人的身份；已经变更的，请先“补正当事人信息”。";
+                : $"案卷中的{(party.Kind == PartyKind.Person ? "当事人" : party.Words().Representative)}不是{name}。请核对签收人的身份；如已经变更，请先“补正当事人信息”。";
         if (isPerson && (relation.Contains("监护人", StringComparison.Ordinal) || relation.Contains("法定代理人", StringComparison.Ordinal)))
             return null;
         var isLawful = FamilyPattern.IsMatch(relation)
@@ -120,6 +120,6 @@ internal static partial class Receivers
     private static string ListLawfulKinds(bool isPerson, bool hasStaff)
     {
         string?[] kinds = [isPerson ? "本人、同住成年家属、监护人" : "法定代表人、主要负责人", hasStaff ? "负责收件的人" : null, "委托代理人或者指定的代收人"];
-        return $"可以签收的是{string.Join('、', kinds.OfType<string>())}。属于其中一种的，请在关系中写明；不属于的，请改由上述人员签收。";
+        return $"可以签收的是{string.Join('、', kinds.OfType<string>())}。如属于其中一种，请在关系中写明；如不属于，请改由上述人员签收。";
     }
 }

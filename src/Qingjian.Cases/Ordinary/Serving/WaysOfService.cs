@@ -30,10 +30,10 @@ internal static partial class WaysOfService
         },
         new(
             "left-unproved",
-            "留置送达有见证人，或者有照片、录像",
+            "留置送达有见证人，或有照片、录像",
             WaysArticle,
             it => it.Ask.Method == ServiceMethod.Left && string.IsNullOrWhiteSpace(it.Ask.Witness) && it.Ask.ProofFileId is null,
-            "留置送达须有见证人，或者上传记录送达过程的照片、录像。"
+            "留置送达须有见证人，或上传记录送达过程的照片、录像。"
         )
         {
             Field = "witness",
@@ -64,10 +64,10 @@ internal static partial class WaysOfService
         },
         new(
             "no-carrier",
-            "转交送达写明转交的机关或者单位",
+            "转交送达写明转交的机关或单位",
             WaysArticle,
             it => it.Ask.Method == ServiceMethod.Forwarded && LacksCarrier(it.Ask),
-            "转交送达须写明代为转交的机关或者单位。"
+            "转交送达须写明代为转交的机关或单位。"
         )
         {
             Field = "through",
@@ -77,7 +77,7 @@ internal static partial class WaysOfService
             "电子送达经当事人事先同意并签订确认书",
             "《行政处罚法》第六十一条第二款",
             async it => it.Ask.Method == ServiceMethod.Electronic && await FindAgreedAddress(it.Work, it.Ask) is null,
-            "电子送达须当事人事先同意并签订确认书。请先办理“送达地址确认”并登记签名的确认书，或者改用其他方式。"
+            "电子送达须当事人事先同意并签订确认书。请先办理“送达地址确认”并登记签名的确认书，或改用其他方式。"
         )
         {
             Field = "method",
@@ -97,7 +97,7 @@ internal static partial class WaysOfService
             "公告送达已经发出公告",
             "《民事诉讼法》第九十五条",
             async it => it.Ask.Method == ServiceMethod.PublicNotice && await Announcement.FindForPaper(it.Work, it.Paper) is null,
-            "公告送达须先发出公告。请在这份文书旁点“公告”，期满后再登记送达。"
+            "公告送达须先发出公告。请在该文书旁点击“公告”，期满后再登记送达。"
         )
         {
             Field = "method",
@@ -114,33 +114,33 @@ internal static partial class WaysOfService
         },
         new(
             "no-publication",
-            "公告送达有刊登的报纸或者网页",
+            "公告送达有刊登的报纸或网页",
             "《民事诉讼法》第九十五条",
             it => it.Ask.Method == ServiceMethod.PublicNotice && it.Ask.ProofFileId is null,
-            "请上传刊登公告的报纸或者网页，记入案卷。"
+            "请上传刊登公告的报纸或网页，记入案卷。"
         )
         {
             Field = "proofFileId",
         },
         new(
             "not-forwardable",
-            "转交送达只用于军人、被监禁或者被采取强制性教育措施的人",
+            "转交送达只用于军人、被监禁或被采取强制性教育措施的人",
             WaysArticle,
             it => it.Ask.Method == ServiceMethod.Forwarded && !ForwardingBodyPattern.IsMatch(it.Ask.Through!),
-            "转交送达只能通过受送达人所在的部队、监所或者强制性教育机构。请改用其他方式。"
+            "转交送达只能通过受送达人所在的部队、监所或强制性教育机构。请改用其他方式。"
         )
         {
             Field = "through",
         },
         new(
             "not-tried-directly",
-            "催告书、强制执行决定书先直接送达；改用其他方式的，写明拒收或者无法直接送达的情况",
+            "催告书、强制执行决定书先直接送达；改用其他方式的，写明拒收或无法直接送达的情况",
             DirectArticle,
             it =>
                 it.Paper.IsServedDirectlyFirst()
                 && it.Ask.Method is not (ServiceMethod.Direct or ServiceMethod.PublicNotice)
                 && string.IsNullOrWhiteSpace(it.Ask.RefusalReason),
-            "该文书应当直接送达，当事人拒收或者无法直接送达的，才能改用其他方式。请在“拒收理由”中写明直接送达的时间和未能送达的原因。"
+            "该文书应当直接送达，当事人拒收或无法直接送达的，才能改用其他方式。请在“拒收理由”中写明直接送达的时间和未能送达的原因。"
         )
         {
             Field = "refusalReason",

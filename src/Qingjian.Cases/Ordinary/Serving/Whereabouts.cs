@@ -8,11 +8,11 @@ internal static class Whereabouts
     /// <summary>The rule for the Beijing day on which the party was last sought in vain.</summary>
     public static readonly Rule<(CaseWork Work, DateOnly? TriedOn)> NotReachedSince = new(
         "party-reachable",
-        "查找或者送达未果以后，当事人没有再收到过文书",
+        "查找或送达未果以后，当事人没有再收到过文书",
         "",
         async it =>
             await FindLastService(it.Work) is { Method: not ServiceMethod.PublicNotice } last && last.ReceivedOn >= it.TriedOn
-                ? $"{BeijingTime.InChinese(last.ReceivedOn)}还以{ServiceProof.WordOf(last.Method)}的方式向当事人送达过文书，不能认定下落不明或者无法送达。请先按该方式联系或者送达。"
+                ? $"{BeijingTime.InChinese(last.ReceivedOn)}还以{ServiceProof.WordOf(last.Method)}的方式向当事人送达过文书，不能认定下落不明或无法送达。请先按该方式联系或送达。"
                 : null
     )
     {

@@ -5,8 +5,8 @@ internal sealed class JoinCase(MattersDb db) : EntityAction<SiteOrder, JoinCase.
 {
     internal sealed record Request(
         long Version,
-        [FormField("理由", MaxLength = 500, Hint = "写明为什么是同一当事人的同一行为")] string Reason,
-        [FormField("立案文号", Optional = true, Hint = "这个当事人有几个在办案件时才填")] string? CaseNumber = null
+        [FormField("理由", MaxLength = 500, Hint = "填写认定为同一当事人同一行为的理由")] string Reason,
+        [FormField("立案文号", Optional = true, Hint = "该当事人有多个在办案件时填写")] string? CaseNumber = null
     ) : IRequest, IHasReason;
 
     public override async Task<bool> IsOffered(SiteOrder entity, UnitOfWork work) => await ListCandidateCases(entity, work.Cancellation) is [_, ..];
@@ -15,13 +15,13 @@ internal sealed class JoinCase(MattersDb db) : EntityAction<SiteOrder, JoinCase.
     {
         var (candidates, number) = (await ListCandidateCases(entity, work.Cancellation), UserInput.Text(request.CaseNumber));
         if (candidates.Count == 0)
-            return Refusal.Of("no-case", "这个当事人没有在办的案件。这次检查批准立案时会自动并入。");
+            return Refusal.Of("no-case", "该当事人没有在办的案件。本次检查批准立案时会自动并入。");
         if (candidates.FindAll(each => number.Length == 0 || each.Number == number) is not [var caseFile])
             return Refusal.OfField("which-case", "caseNumber", $"请填写其中一个：{string.Join('、', candidates.Select(each => each.Number))}。");
         if (!work.Caller.May(Permission.DispatchTasks) && !caseFile.IsHandledBy(work.Caller.PersonId))
-            return Refusal.OfCaller("not-handler", "由案件的承办人或者执法机构负责人并入。");
+            return Refusal.OfCaller("not-handler", "由案件的承办人或执法机构负责人并入。");
         if (!caseFile.HasRoomFor(entity))
-            return Refusal.Of("order-open", "案件里另有一份同期的责令改正决定。已经复查的，请先在案件里登记；两份同时有效的，这一份在这里单独复查。");
+            return Refusal.Of("order-open", "案件中另有一份同期的责令改正决定。如已经复查，请先在案件中登记；两份同时有效的，本份在此处单独复查。");
         entity.CaseId = caseFile.Id;
         work.AddHistory($"并入案件 {caseFile.Number}").LinkTo($"/cases/{caseFile.Id}");
         return await work.RunAction<Case, TakeSiteOrder, SiteOrder>(caseFile, entity);

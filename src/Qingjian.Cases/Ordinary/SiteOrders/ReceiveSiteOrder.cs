@@ -48,14 +48,14 @@ internal sealed class ReceiveSiteOrder(
     {
         var visit = await db.Set<Notebook>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == request.NotebookId && each.PersonId == officerId, ct);
         if (visit is null)
-            return Refusal.Of("visit-unknown", "这次检查的现场记录还没有传到，传到以后会自动再试。");
+            return Refusal.Of("visit-unknown", "本次检查的现场记录尚未上传，上传后将自动重试。");
         var id = SignedReceipt.RowId(officerId, request.Id);
         if (await db.Set<SiteOrder>().IgnoreQueryFilters().AnyAsync(each => each.Id == id, ct))
             return null;
         if (!IsComplete(request))
-            return Refusal.Of("order-incomplete", "决定书的文字与所记的当事人、改正内容或者期限不一致。请保留手机里的数据，并联系系统管理员。");
+            return Refusal.Of("order-incomplete", "决定书的文字与所记的当事人、改正内容或期限不一致。请保留手机中的数据，并联系系统管理员。");
         if (await agencies.FindForDivision(visit.Division, ct) is not { } agency)
-            return Refusal.Of("no-agency", "这个区县还没有登记生态环境局，请安全管理员登记，之后会自动再试。");
+            return Refusal.Of("no-agency", "该区县尚未登记生态环境局，请安全管理员登记，之后将自动重试。");
         var (receipt, day) = (request.Receipt, BeijingTime.DayOf(request.MadeAt));
         if (!(await receipt.Store(files, request.Number, visit.Division, ct)).Try(out var sheet, out var why))
             return why;

@@ -104,7 +104,7 @@ internal sealed class SiteOrder : IStateful<SiteOrderState>, IHoldsFiles
         if (ReviewedBy is null && State != SiteOrderState.Revoked)
             yield return new("审核", MadeAt) { Permission = Permission.TriageClues, Except = crew };
         if (State == SiteOrderState.Defied)
-            yield return new("立案或者另行处理", MadeAt) { Permission = Permission.TriageClues };
+            yield return new("立案或另行处理", MadeAt) { Permission = Permission.TriageClues };
         if (State != SiteOrderState.Open)
             yield break;
         yield return new("登记复查", MadeAt)

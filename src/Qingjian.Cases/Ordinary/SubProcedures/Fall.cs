@@ -47,7 +47,7 @@ internal static class Falls
     public const string TellStep = "函告处罚依据已不存在";
 
     /// <summary>The rule for the steps that build on a penalty which is still to be decided, or has been.</summary>
-    public static readonly Rule<CaseWork> PenaltyRemains = new("penalty-gone", "案件没有终止调查、撤销立案或者决定不予处罚，处罚决定没有被撤销", "", it =>
+    public static readonly Rule<CaseWork> PenaltyRemains = new("penalty-gone", "案件未终止调查、撤销立案或决定不予处罚，处罚决定未被撤销", "", it =>
         it.Case switch
         {
             { Decision.NoPenalty: true } => "本案已决定不予处罚，不能再以该行为追究责任。",

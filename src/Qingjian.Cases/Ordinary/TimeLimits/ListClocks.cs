@@ -62,7 +62,7 @@ internal static class ListClocks
         ["title"] = new("事项", 49),
         ["kind"] = new("类别", 16) { Hidden = true },
         ["name"] = new("期限", 24),
-        ["whose"] = new("谁的期限", 13),
+        ["whose"] = new("期限主体", 13),
         ["start"] = new("起算", row => row.Clock.StartOn, 16) { FormatAs = CellKind.Date },
         ["due"] = new("届满", row => row.Clock.Shown, 39) { IsRunning = row => !row.Paused },
         ["onExpiry"] = new("届满的后果", 26),

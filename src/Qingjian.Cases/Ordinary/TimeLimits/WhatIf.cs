@@ -46,9 +46,9 @@ internal static class WhatIf
     private static Outcome<List<Answer>> CalculateDeadlines([AsParameters] Question asked, Rulebook book)
     {
         if (asked.On.Year > 9000 || book.DeadlinesOn(asked.On) is not { } table)
-            return Refusal.OfField("what-if-day", "on", "这一天没有适用的期限表，请另选日期。");
+            return Refusal.OfField("what-if-day", "on", "该日没有适用的期限表，请另选日期。");
         if (DayBasedRules(table).FirstOrDefault(rule => rule.Key == asked.Key) is not { } limit)
-            return Refusal.OfField("what-if-limit", "key", "没有这项期限，请从列表中选择。");
+            return Refusal.OfField("what-if-limit", "key", "未找到该期限，请从列表中选择。");
         if (asked.Extensions < 0 || asked.Extensions > ExtensionSteps(limit).Count)
             return Refusal.OfField(
                 "extension-not-listed",

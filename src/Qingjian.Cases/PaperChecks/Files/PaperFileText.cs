@@ -14,23 +14,23 @@ internal static class PaperFileText
 
     // A scan may contain its stamp and page numbers as text, but any real paper is longer than this.
     private const int FewestCharacters = 60;
-    private const string UploadAdvice = "请上传办案系统导出的 Word、PDF 或者 OFD，或者把文字粘贴进来。";
+    private const string UploadAdvice = "请上传办案系统导出的 Word、PDF 或 OFD，或将文字粘贴到此处。";
 
     public static Refusal TooLarge { get; } =
         Refusal.Of("paper-too-large", $"一个文件不能超过{MaxBytes >> 20} MB、{MaxPages}页。请只上传文书本身，不带案卷的其他材料；扫描件请点击“识别扫描件”。");
 
-    public static Refusal Locked { get; } = Refusal.Of("paper-locked", "这个文件加了密码，读不出文字。请打开后另存一份不带密码的再上传。");
+    public static Refusal Locked { get; } = Refusal.Of("paper-locked", "该文件设有密码，无法识别文字。请打开后另存一份不带密码的再上传。");
 
-    public static Refusal Broken { get; } = Refusal.Of("paper-broken", $"这个文件已经损坏，或者被加密软件加了密，读不出文字。{UploadAdvice}");
+    public static Refusal Broken { get; } = Refusal.Of("paper-broken", $"该文件已经损坏，或被加密软件加密，无法识别文字。{UploadAdvice}");
 
     private static Refusal ScanRefusal { get; } = Refusal.Of("paper-scan", "该文件是扫描件或照片，请点击“识别扫描件”，确认关键内容后核查。");
 
     private static Refusal OldFormatRefusal { get; } =
-        Refusal.Of("paper-old-format", "这是旧格式的文件（.doc、.wps、.rtf）。请用 Word 或者 WPS 打开，另存为 .docx 后再上传。");
+        Refusal.Of("paper-old-format", "该文件为旧格式（.doc、.wps、.rtf）。请用 Word 或 WPS 打开，另存为 .docx 后再上传。");
 
-    private static Refusal ArchiveRefusal { get; } = Refusal.Of("paper-packed", "这是压缩包或者表格，不是文书。压缩包请先解压，再选择整个文件夹。");
+    private static Refusal ArchiveRefusal { get; } = Refusal.Of("paper-packed", "该文件是压缩包或表格，不是文书。压缩包请先解压，再选择整个文件夹。");
 
-    private static Refusal EmptyRefusal { get; } = Refusal.Of("paper-empty", "这个文件里几乎没有文字。请核对是不是选错了文件。");
+    private static Refusal EmptyRefusal { get; } = Refusal.Of("paper-empty", "该文件中几乎没有文字。请核对是否选错文件。");
 
     public static Outcome<string> Read(byte[] bytes) =>
         bytes switch
@@ -84,7 +84,7 @@ internal static class PaperFileText
             return why;
         var (chineseCount, characterCount) = (text.Count(sign => sign is >= '\u4e00' and <= '\u9fff'), text.Count(sign => !char.IsWhiteSpace(sign)));
         return characterCount > 4 * FewestCharacters && chineseCount * 4 < characterCount
-                ? Refusal.Of("paper-garbled", $"这个文件里读出的不是中文，可能是字体没有带文字编码。{UploadAdvice}")
+                ? Refusal.Of("paper-garbled", $"该文件中识别出的不是中文，可能是字体缺少文字编码。{UploadAdvice}")
             : chineseCount < FewestCharacters ? blankRefusal
             : text;
     }

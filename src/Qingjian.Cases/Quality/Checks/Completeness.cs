@@ -64,9 +64,9 @@ internal sealed record Completeness(IReadOnlyList<FileCheck> Checks)
             yield return new("缺调查询问笔录", file.PathTo("evidence"));
         foreach (var visit in file.Visits)
             if (CountUnanswered(visit.Record) is > 0 and var unansweredCount)
-                yield return new($"笔录{visit.Record.Number}的检查清单有{unansweredCount}项没有答完", visit.Path);
+                yield return new($"笔录{visit.Record.Number}的检查清单有{unansweredCount}项未答完", visit.Path);
         if (it is { Notice.HearingOffered: false } && it.Party.MayBeCitizen())
-            yield return new("当事人的类别没有确认；是个体工商户或者自然人的，可能漏告听证权利（生态环境行政处罚办法第八十九条）", file.PathTo("facts"));
+            yield return new("当事人的类别未确认；是个体工商户或自然人的，可能漏告听证权利（生态环境行政处罚办法第八十九条）", file.PathTo("facts"));
         if (it.Party.ListMissingFields() is [_, ..] missingDetails)
             yield return new($"缺当事人的{string.Join('、', missingDetails)}（行政处罚法第五十九条）", file.PathTo("facts"));
         if (it.Decision is not null && PaperHeading.ListMissingFields(it.Agency, numbersChecked: true) is [var first, ..] missingAgencyDetails)
@@ -145,7 +145,7 @@ internal sealed record Completeness(IReadOnlyList<FileCheck> Checks)
         foreach (var visit in file.Visits)
         {
             if (visit.Filming == FilmingState.Missing)
-                yield return new($"笔录{visit.Record.Number}没有执法记录仪录像，也没有说明原因", visit.Path);
+                yield return new($"笔录{visit.Record.Number}没有执法记录仪录像，也未说明原因", visit.Path);
             foreach (var mismatch in visit.Mismatches)
                 yield return new($"笔录{visit.Record.Number}：{mismatch.Sentence}", visit.Path);
             if (visit.Absent)
@@ -158,7 +158,7 @@ internal sealed record Completeness(IReadOnlyList<FileCheck> Checks)
             .. file
                 .Samples.Where(sample => sample.State is not (FieldSampleState.Told or FieldSampleState.Void))
                 .Select(sample => new FileFinding(
-                    $"样品{sample.Bottle}{(sample.State == FieldSampleState.Reported ? "的结果尚未告知当事人" : "还没有结果")}",
+                    $"样品{sample.Bottle}{(sample.State == FieldSampleState.Reported ? "的结果尚未告知当事人" : "尚无结果")}",
                     $"/samples/{sample.Id}"
                 )),
             .. file

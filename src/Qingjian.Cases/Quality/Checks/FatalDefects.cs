@@ -73,7 +73,7 @@ internal static class FatalDefects
             && it is { Daily: null, Report.PaperId: not ExternalReference.Id }
             && ElementProof.DescribeGaps(file.Elements.Where(each => each.IsPlainGap(it)), punished) is { } gaps
         )
-            yield return new(6, $"{gaps}没有证据，也没有写明理由", file.PathTo("elements"));
+            yield return new(6, $"{gaps}没有证据，也未写明理由", file.PathTo("elements"));
     }
 
     // A track that issues no notice of its own relies on the case's notice.
@@ -86,7 +86,7 @@ internal static class FatalDefects
         var imported = notice is null && file.Case.NotifiedElsewhere() ? file.Case.Notice : null;
         if (!((notice?.Service?.ReceivedOn ?? imported?.ReceivedOn) <= decision.PrintedOn))
         {
-            yield return new(14, $"{DescribePaper(decision)}作出以前，没有送达事先告知书", PathOf(decision.Id));
+            yield return new(14, $"{DescribePaper(decision)}作出以前，未送达事先告知书", PathOf(decision.Id));
             yield break;
         }
         var (owner, issued) = (notice?.OwnerId ?? file.Case.Id, notice?.IssuedAt ?? imported!.IssuedAt);
@@ -95,7 +95,7 @@ internal static class FatalDefects
             step.ObjectId == owner && step.Kind.Contains("waive", StringComparison.Ordinal) && step.At >= issued && step.At <= decision.IssuedAt
         );
         if (window?.DueOn is { } lastDay && decision.PrintedOn <= lastDay && !waived)
-            yield return new(14, $"陈述申辩期限至{BeijingTime.InChinese(lastDay)}，当事人没有放弃，{DescribePaper(decision)}在届满前作出", PathOf(decision.Id));
+            yield return new(14, $"陈述申辩期限至{BeijingTime.InChinese(lastDay)}，当事人未放弃，{DescribePaper(decision)}在届满前作出", PathOf(decision.Id));
         if (
             decision.Code is PaperCode.ProductionLimit or PaperCode.ProductionStop
             && !file.PapersWithCodes(PaperCode.DiscussionRecord).Any(minutes => minutes.IssuedAt <= decision.IssuedAt)
@@ -106,13 +106,13 @@ internal static class FatalDefects
     private static IEnumerable<DefectFound> FindSampleDefects(WholeFile file) =>
         from sample in file.IsPenalised ? file.Samples : []
         where sample is { State: FieldSampleState.Reported, Reports: [var first, ..] } && first.EnteredAt <= file.Case.Decision!.At
-        select new DefectFound(14, $"样品{sample.Bottle}的结果没有告知当事人", $"/samples/{sample.Id}");
+        select new DefectFound(14, $"样品{sample.Bottle}的结果未告知当事人", $"/samples/{sample.Id}");
 
     private static IEnumerable<DefectFound> FindDailyFineDefects(WholeFile file, Paper decision)
     {
         var path = PathOf(decision.Id);
         if (!file.PapersWithCodes(PaperCode.RectificationOrder).Any(order => order.Service?.ReceivedOn <= decision.PrintedOn))
-            yield return new(22, $"{DescribePaper(decision)}作出以前，没有送达责令改正违法行为决定书", path);
+            yield return new(22, $"{DescribePaper(decision)}作出以前，未送达责令改正违法行为决定书", path);
         else if (!file.Clocks.Any(clock => clock is { Key: "daily_reinspection", LateDays: null } && clock.DoneOn <= decision.PrintedOn))
             yield return new(23, $"{DescribePaper(decision)}作出以前，没有在期限内复查", path);
         if (file.PapersWithCodes(PaperCode.PenaltyDecision).FirstOrDefault() is not { } original || original.IssuedAt > decision.IssuedAt)
@@ -130,7 +130,7 @@ internal static class FatalDefects
             yield break;
         var ended = seizurePapers.Find(paper => paper.Code == PaperCode.SeizureRelease)?.PrintedOn ?? term.DoneOn ?? file.Today;
         if (ended > lastDay)
-            yield return new(25, $"{DescribePaper(decision)}的期限至{BeijingTime.InChinese(lastDay)}，到期没有解除", PathOf(decision.Id));
+            yield return new(25, $"{DescribePaper(decision)}的期限至{BeijingTime.InChinese(lastDay)}，到期未解除", PathOf(decision.Id));
     }
 
     private static bool WasInvestigator(Case caseFile, string personId) =>

@@ -32,7 +32,7 @@ internal sealed class LinkEvidence(CaseServices services, ElementLaw law) : Case
         var elements = law.ListElements(work.Case);
         var evidence = (await work.LoadEvidence()).ToDictionary(each => each.Id, each => each.Ordinal);
         if (request.Links.Any(link => link is null || !evidence.ContainsKey(link.EvidenceId) || elements.All(element => element.Id != link.ElementId)))
-            return Refusal.OfField("link-unknown", "links", "所选的要件或者证据不属于本案，请刷新后再选。");
+            return Refusal.OfField("link-unknown", "links", "所选的要件或证据不属于本案，请刷新后重新选择。");
 
         var row = await EvidenceLinks.FindOrAdd(work);
         (row.Links, row.Seen) = ([.. request.Links.Distinct()], evidence.Values.DefaultIfEmpty().Max());

@@ -47,7 +47,7 @@ internal static class ThreeSystems
 
     private static SystemGround AssessCertificateShown(VisitOnFile visit) =>
         visit.Record.Content.CertificateShownAt is null
-            ? new(SystemStanding.Lacking, $"笔录{visit.Record.Number}没有记载出示执法证件", visit.Path)
+            ? new(SystemStanding.Lacking, $"笔录{visit.Record.Number}未记载出示执法证件", visit.Path)
             : new(SystemStanding.Met, $"检查时已出示执法证件（{visit.Record.Number}）", visit.Path);
 
     private static SystemGround AssessPublication(WholeFile file)
@@ -60,7 +60,7 @@ internal static class ThreeSystems
                 : new(SystemStanding.Ahead, $"{undone.Describe()}，待撤回公开", $"/papers/{undone.Decision.PaperId}");
         if (file.Case.Decision is not { } decision)
             return HasEnded(file.Case)
-                ? new(SystemStanding.NotNeeded, "没有作出处罚决定", file.PathTo())
+                ? new(SystemStanding.NotNeeded, "未作出处罚决定", file.PathTo())
                 : new(SystemStanding.Ahead, "处罚决定作出后公开", file.PathTo());
         var (standing, sentence) = (file.Case.PublishedOn, file.PublishBy) switch
         {
@@ -68,7 +68,7 @@ internal static class ThreeSystems
             (null, _) when file.Case.Unpublished is { } why => (SystemStanding.NotNeeded, $"决定不公开：{why}"),
             ({ } on, { } last) when on > last => (SystemStanding.Lacking, $"决定于{BeijingTime.InChinese(on)}公开，逾期{on.DayNumber - last.DayNumber}日"),
             ({ } on, _) => (SystemStanding.Met, $"决定于{BeijingTime.InChinese(on)}公开"),
-            (null, { } last) when file.Today > last => (SystemStanding.Lacking, $"决定应于{BeijingTime.InChinese(last)}前公开，现在未公开"),
+            (null, { } last) when file.Today > last => (SystemStanding.Lacking, $"决定应于{BeijingTime.InChinese(last)}前公开，尚未公开"),
             _ => (SystemStanding.Ahead, "决定待公开"),
         };
         return new(standing, sentence, $"/papers/{decision.PaperId}");
@@ -81,10 +81,10 @@ internal static class ThreeSystems
         {
             var (standing, sentence) = visit.Filming switch
             {
-                FilmingState.Filmed when visit.Mismatches.Count > 0 => (SystemStanding.Lacking, "录像与笔录不一致，没有说明"),
+                FilmingState.Filmed when visit.Mismatches.Count > 0 => (SystemStanding.Lacking, "录像与笔录不一致，未说明"),
                 FilmingState.Filmed => (SystemStanding.Met, "有执法记录仪录像"),
                 FilmingState.Explained => (SystemStanding.Met, "没有录像，已说明原因"),
-                FilmingState.Missing => (SystemStanding.Lacking, "没有录像，也没有说明原因"),
+                FilmingState.Missing => (SystemStanding.Lacking, "没有录像，也未说明原因"),
                 _ => (SystemStanding.NotNeeded, "检查时本系统尚不要求上传录像"),
             };
             yield return new(standing, $"音像记录：{sentence}（{visit.Record.Number}）", visit.Path);

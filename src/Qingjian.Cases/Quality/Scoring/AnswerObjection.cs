@@ -15,7 +15,7 @@ internal sealed class AnswerObjection : EntityAction<FileReview, AnswerObjection
     public override Task<Refusal?> Guard(FileReview entity, UnitOfWork work) =>
         Task.FromResult(
             entity.CheckImpartial(work.Caller)
-                ?? (work.Caller.Is(entity.Scoring?.ById) ? Refusal.OfCaller("review-own-score", "这份案卷由您评分，异议请由其他人员答复。") : null)
+                ?? (work.Caller.Is(entity.Scoring?.ById) ? Refusal.OfCaller("review-own-score", "该案卷由您评分，异议请由其他人员答复。") : null)
         );
 
     public override Task<Refusal?> Execute(FileReview entity, Request request, UnitOfWork work)

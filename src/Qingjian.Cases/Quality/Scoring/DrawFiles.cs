@@ -10,12 +10,12 @@ internal sealed class DrawFiles(MattersDb db, FileReader reader, SecretBox secre
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Value">The public value as it was published.</param>
-    internal sealed record Request(long Version, [FormField("公开随机数", Hint = "照公告录入，各数之间空一格；抽取后不能更改")] string Value) : IRequest;
+    internal sealed record Request(long Version, [FormField("公开随机数", Hint = "按公告录入，各数之间空一格；抽取后不能更改")] string Value) : IRequest;
 
     public override Task<Refusal?> Guard(ReviewRound entity, UnitOfWork work) =>
         Task.FromResult(
             work.Today < entity.ValueOn
-                ? Refusal.Of("round-value-unknown", $"{entity.ValueName}在{BeijingTime.InChinese(entity.ValueOn)}公布，到时再抽取。")
+                ? Refusal.Of("round-value-unknown", $"{entity.ValueName}在{BeijingTime.InChinese(entity.ValueOn)}公布，请届时抽取。")
                 : null
         );
 

@@ -69,7 +69,7 @@ internal sealed class FileReview : IStateful<FileReviewState>
 
     /// <summary>Why the caller may not speak for the officers of the case, or null.</summary>
     public Refusal? CheckIsHandler(Caller caller) =>
-        caller.IsAmong(Handlers) ? null : Refusal.OfCaller("review-not-handler", "评查结果由本案的承办人确认或者提出异议。");
+        caller.IsAmong(Handlers) ? null : Refusal.OfCaller("review-not-handler", "评查结果由本案的承办人确认或提出异议。");
 
     public InboxSummary DescribeForInbox() =>
         new("file-review", "案卷评查", $"{CaseNumber} {Title}", RoundNumber, State.InChinese(), $"/file-reviews/{Id}", InboxEntries());

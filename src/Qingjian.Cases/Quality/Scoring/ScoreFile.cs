@@ -25,7 +25,7 @@ internal sealed class ScoreFile(FileReader reader, ScoringLaw law) : EntityActio
     public override async Task<Refusal?> Execute(FileReview entity, Request request, UnitOfWork work)
     {
         if (await reader.Read(entity.CaseId, work.Cancellation) is not { } file)
-            return Refusal.Of("review-no-file", "您不能查看这个案件，请由其他人员评查。");
+            return Refusal.Of("review-no-file", "您不能查看该案件，请由其他人员评查。");
         var rules = law.On(BeijingTime.DayOf(entity.DrawnAt)).Body;
         var items = ItemOnFile.Of(rules.SheetOf(entity.Kind), file).Where(each => each.Present || each.Item.Absent != WhenAbsent.Skip).ToList();
         var fatal = request.Defects.Count > 0;
@@ -71,7 +71,7 @@ internal sealed class ScoreFile(FileReader reader, ScoringLaw law) : EntityActio
             || request.Deductions.Any(ordinal => rules.Deductions.All(each => each.Ordinal != ordinal))
             || listedDefects.Exists(one => one is null || rules.Defects.All(each => each.Ordinal != one.Ordinal))
             || listedDefects.DistinctBy(one => one.Ordinal).Count() < listedDefects.Count
-            ? Refusal.Of("review-unknown", "有的项目不在本案卷的评查表上，或者填了两次。请刷新后重新评分。")
+            ? Refusal.Of("review-unknown", "部分项目不在本案卷的评查表中，或重复填写。请刷新后重新评分。")
             : null;
     }
 
@@ -88,7 +88,7 @@ internal sealed class ScoreFile(FileReader reader, ScoringLaw law) : EntityActio
             ? Refusal.OfField(
                 "review-defect-open",
                 "defects",
-                $"规则发现第{unaddressed.Ordinal}项重大问题：{unaddressed.Sentence}。请认定，或者说明为什么不属于。"
+                $"规则发现第{unaddressed.Ordinal}项重大问题：{unaddressed.Sentence}。请认定，或说明不予认定的理由。"
             )
             : null;
     }
@@ -97,7 +97,7 @@ internal sealed class ScoreFile(FileReader reader, ScoringLaw law) : EntityActio
     {
         var item = itemOnFile.Item;
         if (mark is null)
-            return fatal || item.Bonus || !itemOnFile.Present && item.Absent == WhenAbsent.Zero ? null : "还没有评分。";
+            return fatal || item.Bonus || !itemOnFile.Present && item.Absent == WhenAbsent.Zero ? null : "尚未评分。";
         var max = item.Worth - mark.Waived;
         return mark switch
         {
@@ -109,10 +109,10 @@ internal sealed class ScoreFile(FileReader reader, ScoringLaw law) : EntityActio
                 $"的得分与不涉及的分值合计应在0至{item.Worth:0.#}之间，最多一位小数。"
             ),
             _ when mark.Note.Length > MaxTextLength => $"的说明不超过{MaxTextLength}个字。",
-            _ when item.Bonus => mark.Waived == 0 && (mark.Points == 0 || mark.Points == item.Worth) ? null : "只能全得或者不得。",
+            _ when item.Bonus => mark.Waived == 0 && (mark.Points == 0 || mark.Points == item.Worth) ? null : "只能得满分或零分。",
             { Points: > 0 } when !itemOnFile.Present => "在案卷中没有，不能得分（评查细则）。",
-            { Waived: > 0 } when item.Absent == WhenAbsent.Zero && (!itemOnFile.Present || max == 0) => "是必须有的，不能记为不涉及（评查细则）。",
-            _ when mark.Points < item.Worth && (itemOnFile.Present || mark.Waived > 0) && string.IsNullOrWhiteSpace(mark.Note) => "没有得满分，请说明原因。",
+            { Waived: > 0 } when item.Absent == WhenAbsent.Zero && (!itemOnFile.Present || max == 0) => "为必备项，不能记为不涉及（评查细则）。",
+            _ when mark.Points < item.Worth && (itemOnFile.Present || mark.Waived > 0) && string.IsNullOrWhiteSpace(mark.Note) => "未得满分，请说明原因。",
             _ => null,
         };
     }

@@ -38,7 +38,7 @@ internal static class ScoresByCounty
                 ? null
                 : Math.Round(counts.Sum(count => (decimal)(count.Hundredths ?? 0) * count.Files) / scoredCount / 100, 2, MidpointRounding.AwayFromZero),
             new("抽取", counts.Sum(count => count.Files), "卷", "评查批次抽中的案卷", PathOf(null)),
-            new("已评分", scoredCount, "卷", "已经评分的案卷，包括还在异议期的", PathOf("marked")),
+            new("已评分", scoredCount, "卷", "已经评分的案卷，含仍在异议期的", PathOf("marked")),
             new("重大问题", counts.Where(count => count.Hundredths == 0).Sum(count => count.Files), "卷", "存在重大问题、评为0分的案卷", PathOf("fatal"))
         );
 

@@ -15,8 +15,8 @@ internal static class SealRound
         [FormField("案卷类型")] DossierKind Kind,
         [FormField("结案日期自")] DateOnly ClosedFrom,
         [FormField("结案日期至")] DateOnly ClosedTo,
-        [FormField("每个县区抽取卷数", Hint = "不足此数的县区全部抽取")] int PerCounty,
-        [FormField("公开随机数", MaxLength = 100, Hint = "现在谁都不知道、到时人人查得到的数", Example = "例如：第2026150期双色球开奖号码")] string ValueName,
+        [FormField("每个区县抽取卷数", Hint = "不足此数的区县全部抽取")] int PerCounty,
+        [FormField("公开随机数", MaxLength = 100, Hint = "事先无人知晓、公布后均可查询的数", Example = "例如：第2026150期双色球开奖号码")] string ValueName,
         [FormField("公开随机数的公布日期")] DateOnly ValueOn
     );
 
@@ -54,9 +54,9 @@ internal static class SealRound
             .ToList();
         var picked = classes.Sum(each => each.Count);
         if (picked == 0)
-            return Refusal.OfField("round-empty", "closedFrom", $"这段时间没有结案的{request.Kind.InChinese()}案卷，请换一个时段或者类型。");
+            return Refusal.OfField("round-empty", "closedFrom", $"该时段没有已结案的{request.Kind.InChinese()}案卷，请更换时段或类型。");
         if (cases.Count > MaxListed || picked > MaxPicked)
-            return Refusal.Of("round-large", $"一个批次最多从{MaxListed}卷中抽取{MaxPicked}卷，请缩短时段或者减少卷数。");
+            return Refusal.Of("round-large", $"一个批次最多从{MaxListed}卷中抽取{MaxPicked}卷，请缩短时段或减少卷数。");
 
         var (id, secret) = (NewId.Make(), RandomNumberGenerator.GetBytes(Drawing.SecretBytes));
         var pool = new DrawPool(id, Team: 0, MostVisits: 0, classes, objects, [], []).Write();
@@ -88,8 +88,8 @@ internal static class SealRound
     }
 
     private static Refusal? ValidateRound(Request request, DateOnly today) =>
-        request.PerCounty < 1 ? Refusal.OfField("round-count", "perCounty", "每个县区至少抽取1卷。")
+        request.PerCounty < 1 ? Refusal.OfField("round-count", "perCounty", "每个区县至少抽取1卷。")
         : request.ClosedTo < request.ClosedFrom ? Refusal.OfField("round-days", "closedTo", "截止日期不能早于开始日期。")
-        : request.ValueOn <= today ? Refusal.OfField("round-value-known", "valueOn", "公开随机数须在名单封存以后才公布，请选明天或者以后的日期。")
+        : request.ValueOn <= today ? Refusal.OfField("round-value-known", "valueOn", "公开随机数须在名单封存以后才公布，请选择明天或以后的日期。")
         : null;
 }

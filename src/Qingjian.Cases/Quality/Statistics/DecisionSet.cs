@@ -20,11 +20,11 @@ internal sealed class DecisionSet(CountedCases cases) : IStoredDataset
         ],
         Measures =
         [
-            Measure.Count<CountedCase>("count", "决定数", "件", "作出处罚或者不予处罚决定的普通程序案件，决定被撤销的不计", _ => true),
+            Measure.Count<CountedCase>("count", "决定数", "件", "作出处罚或不予处罚决定的普通程序案件，决定被撤销的不计", _ => true),
             Measure.Over<CountedCase>(Aggregate.Sum, "fines", "罚款金额", "元", "现行有效的决定所处罚款之和，含历史导入的，不含当场处罚", row => row.Fine),
             Measure.Over<CountedCase>(Aggregate.Mean, "mean-fine", "案均罚款", "元", "罚款金额 ÷ 处以罚款的决定", row => row.Fine),
             Measure.Over<CountedCase>(Aggregate.Median, "median-days", "办案时长中位数", "日", $"{NetDaysDefinition}；取中位数", row => row.WholeDays),
-            Measure.Over<CountedCase>(Aggregate.NinthDecile, "p90-days", "九成案件的办案时长", "日", $"{NetDaysDefinition}；九成案件不超过这个数", row =>
+            Measure.Over<CountedCase>(Aggregate.NinthDecile, "p90-days", "九成案件的办案时长", "日", $"{NetDaysDefinition}；九成案件不超过该数", row =>
                 row.WholeDays
             ),
             Measure.Rate<CountedCase>("lengthy-share", "超过基本期限的占比", "办案时长超过法定基本办案期限（不含延长）的决定 ÷ 办案时长已知的决定", row =>

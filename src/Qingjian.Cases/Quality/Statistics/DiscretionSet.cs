@@ -10,7 +10,7 @@ internal sealed class DiscretionSet(MattersDb db) : IStoredDataset
     /// <param name="Place">Null where the law leaves no choice, or its range is not known.</param>
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, Member? Place) : CountedRow(Title, Path, Division, Day);
 
-    private static readonly Member Lowest = new("lowest", "法定下限或者以下");
+    private static readonly Member Lowest = new("lowest", "法定下限或以下");
     private static readonly Member Highest = new("highest", "法定上限");
     private static readonly Member Between = new("between", "上下限之间");
 

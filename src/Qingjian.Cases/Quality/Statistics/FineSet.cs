@@ -49,15 +49,15 @@ internal sealed class FineSet(MattersDb db, IWorkplaces workplaces) : IStoredDat
             Measure.Ratio<Row>(
                 "paid-rate",
                 "罚没款执行率",
-                "至今已缴的金额 ÷ 应缴的金额（罚没款和加处罚款，减去撤销、变更冲减的部分和还没有到缴款期限的部分）",
+                "至今已缴的金额 ÷ 应缴的金额（罚没款和加处罚款，减去撤销、变更冲减的部分和尚未到缴款期限的部分）",
                 row => row.Paid / 100m,
                 row => row.Owed / 100m
             ),
             Measure.Over<Row>(Aggregate.Sum, "late-fee-paid", "已缴加处罚款", "元", "登记缴款时记为加处罚款的金额之和", row =>
                 row.LateFeePaid > 0 ? row.LateFeePaid : null
             ),
-            Measure.Count<Row>("court", "申请强制执行", "件", "已申请人民法院强制执行或者法院已受理的决定", row => row.AtCourt),
-            Measure.Over<Row>(Aggregate.Sum, "not-yet-due", "未到期金额", "元", "还没有到缴纳期限的罚没款，含批准延期、分期的", row => row.NotYetDue / 100m),
+            Measure.Count<Row>("court", "申请强制执行", "件", "已申请人民法院强制执行或法院已受理的决定", row => row.AtCourt),
+            Measure.Over<Row>(Aggregate.Sum, "not-yet-due", "未到期金额", "元", "尚未到缴纳期限的罚没款，含批准延期、分期的", row => row.NotYetDue / 100m),
         ],
     };
 

@@ -26,7 +26,7 @@ internal sealed class KindSet(MattersDb db, CountedKinds measures, IWorkplaces w
         new("crime", "移送涉嫌犯罪"),
     ];
 
-    private static readonly DatasetModel ModelDefinition = new("case-kinds", "各类案件", "决定、实施或者移送日期", Permission.ReadCases)
+    private static readonly DatasetModel ModelDefinition = new("case-kinds", "各类案件", "决定、实施或移送日期", Permission.ReadCases)
     {
         OfEnterprises = true,
         Imported = "Decision",
@@ -42,7 +42,7 @@ internal sealed class KindSet(MattersDb db, CountedKinds measures, IWorkplaces w
         ],
         Measures =
         [
-            Measure.Count<Row>("count", "各类案件数", "件", "一般案件、当场处罚和五类配套措施，一案有几类的各算一件", _ => true),
+            Measure.Count<Row>("count", "各类案件数", "件", "一般案件、当场处罚和五类配套措施，一案涉及多类的各计一件", _ => true),
             CountMeasure(OrdinaryKind, "作出决定的普通程序案件，按日连续处罚除外；决定被撤销的不计"),
             CountMeasure(SpotKind, "按简易程序作出的处罚，被撤销的不计"),
             .. MeasureKinds.Select(kind =>

@@ -90,14 +90,14 @@ internal sealed class QualityFigures(MattersDb db, Rulebook book, IDivisions div
                         "按期立案",
                         unknown ? null : inTime,
                         "件",
-                        "这段时间立案、没有超过立案审查期限（含批准的延长）的案件",
+                        "该时段立案、未超过立案审查期限（含批准的延长）的案件",
                         area.PathTo(TalliesPath, ("filed", "true"), ("late", "false"))
                     ),
                     new(
                         "逾期立案",
                         unknown ? null : late,
                         "件",
-                        "这段时间立案、超过了立案审查期限（含批准的延长）的案件",
+                        "该时段立案、超过了立案审查期限（含批准的延长）的案件",
                         area.PathTo(TalliesPath, ("filed", "true"), ("late", "true"))
                     )
                 );
@@ -114,7 +114,7 @@ internal sealed class QualityFigures(MattersDb db, Rulebook book, IDivisions div
             var counts = await decided.GroupBy(t => EF.Property<int?>(t, column)).Select(same => new { same.Key, Cases = same.Count() }).ToListAsync(ct);
             var spread = new DaySpread(counts.Where(each => each.Key is not null).Select(each => (each.Key!.Value, each.Cases)));
             var path = asked.PathTo(TalliesPath, ("step", new EnumParameter<TimedStep>(step).ToString()), ("sort", "-days"));
-            rows.Add(new(new(step.InChinese(), spread.Cases, "件", "这段时间作出决定、走完了这一环节的案件", path), spread.Median, spread.P90));
+            rows.Add(new(new(step.InChinese(), spread.Cases, "件", "该时段作出决定、已完成该环节的案件", path), spread.Median, spread.P90));
         }
         return rows;
     }
@@ -142,7 +142,7 @@ internal sealed class QualityFigures(MattersDb db, Rulebook book, IDivisions div
                     .OrderByDescending(each => each.Value)
                     .ThenBy(each => each.Key, StringComparer.Ordinal)
                     .Select(each => new ArticleRow(
-                        new(each.Key, each.Value, "件", "这段时间以这一条款为依据作出的处罚决定", asked.PathTo(TalliesPath, ("article", each.Key))),
+                        new(each.Key, each.Value, "件", "该时段以该条款为依据作出的处罚决定", asked.PathTo(TalliesPath, ("article", each.Key))),
                         Percent(each.Value, totalCount),
                         JoinNames(catalogue.Contains(each.Key) ? catalogue[each.Key] : codesByArticle[each.Key].SelectMany(book.Causes(today).ListRows))
                     )),
@@ -164,7 +164,7 @@ internal sealed class QualityFigures(MattersDb db, Rulebook book, IDivisions div
 
     private async Task<(List<Figure> Bands, List<WeighingRow> Counties)> LoadDeviations(AreaAndDays asked, IQueryable<CaseTally> decided, CancellationToken ct)
     {
-        const string definitionText = "这段时间作出、裁量表给出过建议数额的罚款决定";
+        const string definitionText = "该时段作出、裁量表给出过建议数额的罚款决定";
         var counts = await decided
             .Where(t => t.Deviation != null)
             .GroupBy(t => new { t.Division, t.Deviation })
@@ -218,7 +218,7 @@ internal sealed class QualityFigures(MattersDb db, Rulebook book, IDivisions div
                     each.Key,
                     each.Cases,
                     "件",
-                    "这段时间因这一原因被变更、撤销、确认违法或者无效的决定",
+                    "该时段因该原因被变更、撤销、确认违法或无效的决定",
                     asked.PathTo("/undone-decisions", ("ground", each.Key))
                 )),
         ];

@@ -27,8 +27,8 @@ internal sealed class RemedySet(MattersDb db, IWorkplaces workplaces) : IStoredD
         Measures =
         [
             Measure.Count<Row>("count", "复议诉讼件数", "件", "当事人提起的行政复议和行政诉讼", _ => true),
-            Measure.Count<Row>("corrected", "被纠错件数", "件", "决定被变更、撤销、确认违法或者无效的复议和诉讼", row => WasCorrected(row.Outcome) == true),
-            Measure.Rate<Row>("corrected-rate", "复议诉讼纠错率", "决定被变更、撤销、确认违法或者无效的复议和诉讼 ÷ 已审结的复议和诉讼", row =>
+            Measure.Count<Row>("corrected", "被纠错件数", "件", "决定被变更、撤销、确认违法或无效的复议和诉讼", row => WasCorrected(row.Outcome) == true),
+            Measure.Rate<Row>("corrected-rate", "复议诉讼纠错率", "决定被变更、撤销、确认违法或无效的复议和诉讼 ÷ 已审结的复议和诉讼", row =>
                 WasCorrected(row.Outcome)
             ),
         ],

@@ -10,7 +10,7 @@ internal sealed class AskForSupervision(CaseServices services) : ByHandler<Crime
 {
     protected override Rule<ProcedureWork<CrimeTransfer>>[] FurtherRules =>
         [
-            new("police-in-time", "公安机关已经作出决定，或者它的期限已经届满", $"{TransferLaw.LinkageMeasures}第十二条", async it =>
+            new("police-in-time", "公安机关已经作出决定，或其期限已经届满", $"{TransferLaw.LinkageMeasures}第十二条", async it =>
                 await FindPoliceClock(it.Procedure, it.Work) is { } clock ? $"公安机关的期限至{clock.Shown}届满，逾期未作决定的才能建议立案监督。" : null
             )
             {

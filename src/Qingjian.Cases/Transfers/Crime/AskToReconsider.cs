@@ -17,7 +17,7 @@ internal sealed class AskToReconsider(CaseServices services) : ByHandler<CrimeTr
         [
             new("reconsider-late", "申请复议的期限尚未届满", $"{TransferLaw.LinkageMeasures}第十一条", async it =>
                 await it.Work.Clocks.FindRunning(it.Procedure.Id, "crime_reconsider", it.Work.Cancellation) is { } window && it.Today > window.DueOn
-                    ? $"申请复议的期限已于{window.Shown}届满。仍有异议的，请建议立案监督。"
+                    ? $"申请复议的期限已于{window.Shown}届满。如仍有异议，请建议立案监督。"
                     : null
             ),
         ];

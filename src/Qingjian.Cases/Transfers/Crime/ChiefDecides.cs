@@ -10,7 +10,7 @@ namespace Qingjian.Cases.Transfers.Crime;
 internal sealed record ChiefsOpinion(
     long Version,
     [FormField("意见和理由", MaxLength = 1000)] string Reason,
-    [FormField("我是主持工作的副职负责人", Optional = true, Hint = "涉嫌犯罪移送由正职负责人或者主持工作的负责人审批")] bool Presides,
+    [FormField("我是主持工作的副职负责人", Optional = true, Hint = "涉嫌犯罪移送由正职负责人或主持工作的负责人审批")] bool Presides,
     [FormField(IHasApprovalItems.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
 ) : IHasApprovalItems, IHasReason;
 
@@ -20,11 +20,11 @@ internal abstract class ChiefDecides(CaseServices services, IOfficers officers) 
 {
     protected override Rule<ProcedureRequest<CrimeTransfer, ChiefsOpinion>>[] RequestRules =>
         [
-            new("not-chief", "由正职负责人或者主持工作的负责人审批", $"{TransferLaw.CrimeTransferRules}第五条", async it =>
+            new("not-chief", "由正职负责人或主持工作的负责人审批", $"{TransferLaw.CrimeTransferRules}第五条", async it =>
                 ((await officers.FindPerson(it.Caller.PersonId, it.Work.Cancellation))?.JobTitle ?? it.Caller.PostTitle) is var title
                 && title.Contains('副', StringComparison.Ordinal)
                 && !it.Request.Presides
-                    ? $"您是{title}。涉嫌犯罪移送须由正职负责人或者主持工作的负责人审批（{TransferLaw.CrimeTransferRules}第五条）。"
+                    ? $"您是{title}。涉嫌犯罪移送须由正职负责人或主持工作的负责人审批（{TransferLaw.CrimeTransferRules}第五条）。"
                     : null
             )
             {

@@ -149,7 +149,7 @@ internal sealed class CrimeTransfer : Transfer, IStateful<CrimeState>
     public override InboxSummary DescribeForInbox() => DescribeForInbox(Type, "移送涉嫌犯罪", State.InChinese(), InboxEntries());
 
     public override string? DescribeClosingBlocker() =>
-        State is not (Refused or Prosecuting or Returned or Convicted) ? $"办完涉嫌犯罪移送（现为“{State.InChinese()}”）"
+        State is not (Refused or Prosecuting or Returned or Convicted) ? $"办结涉嫌犯罪移送（现为“{State.InChinese()}”）"
         : ToEnter ? "将涉嫌犯罪移送录入衔接平台"
         : null;
 
@@ -162,7 +162,7 @@ internal sealed class CrimeTransfer : Transfer, IStateful<CrimeState>
         : IsPending() && FineAllowed is null && penalty is not { Fine: null }
             ? Refusal.Of(
                 "crime-pending",
-                $"本案正在移送涉嫌犯罪，原则上应在刑事结果作出后再决定是否处罚，不得以罚代刑（{TransferLaw.LinkageMeasures}第十六条）。确需先行决定的，请负责人在该移送中写明理由批准（处理规则U9）。"
+                $"本案正在移送涉嫌犯罪，原则上应在刑事结果作出后再决定是否处罚，不得以罚代刑（{TransferLaw.LinkageMeasures}第十六条）。如确需先行决定，请负责人在该移送中写明理由批准（处理规则U9）。"
             )
         : null;
 
@@ -176,8 +176,8 @@ internal sealed class CrimeTransfer : Transfer, IStateful<CrimeState>
                 Received or CrimeState.Ordered => EntriesForOutside(Role.Police, "决定是否立案"),
                 Reconsidering => EntriesForOutside(Role.Police, "作出复议决定"),
                 Supplementing => [EntryForOfficers("补正材料")],
-                Declined => [EntryForOfficers("申请复议，或者接收退回")],
-                Upheld or Dropped => [EntryForOfficers("建议立案监督，或者接收退回")],
+                Declined => [EntryForOfficers("申请复议，或接收退回")],
+                Upheld or Dropped => [EntryForOfficers("建议立案监督，或接收退回")],
                 Supervised => EntriesForOutside(Role.Prosecutor, "立案监督"),
                 Filed => [EntryForOfficers("移交涉案物品")],
                 Prosecuting => EntriesForOutside(Role.Prosecutor, "告知刑事处理结果"),

@@ -16,7 +16,7 @@ internal sealed class DeliverCrimeTransfer(CaseServices services, Materials mate
         [FormField("公安机关", Picker = Picker.Police, MaxLength = 60, From = AuthorityFact.Police)] string Police,
         [FormField("抄送的人民检察院（衔接办法第六条）", Picker = Picker.Procuratorate, MaxLength = 60, From = AuthorityFact.Procuratorate)]
             string Procuratorate,
-        [FormField("移送案发地的县级机关", Optional = true, Hint = "不选则移送本局的同级机关；选了的，请核对上面的名称")] bool ToCounty
+        [FormField("移送案发地的县级机关", Optional = true, Hint = "不选则移送本局的同级机关；选择后请核对上方的名称")] bool ToCounty
     ) : IRequest;
 
     protected override Rule<ProcedureRequest<CrimeTransfer, Request>>[] RequestRules =>

@@ -31,13 +31,13 @@ internal sealed class ProposeCrimeTransfer(CaseServices services, HintsOfCase hi
         [
             new(
                 "case-state",
-                "案件已经终结的，有检察院建议移送的意见，或者更正后的监测结果达到入罪标准",
+                "案件已经终结的，有检察院建议移送的意见，或更正后的监测结果达到入罪标准",
                 TransferDemand.Article,
                 async it =>
                     DemandOnlyStates.Contains(it.Case.State)
                     && await TransferDemand.FindOpen(it) is null
                     && !await hints.IsReachedAfterClosing(it.Case, it.Cancellation),
-                "案件已经终结；检察院建议移送的，请先登记检察意见。"
+                "案件已经终结；如检察院建议移送，请先登记检察意见。"
             )
             {
                 Hides = true,
@@ -45,7 +45,7 @@ internal sealed class ProposeCrimeTransfer(CaseServices services, HintsOfCase hi
             .. CaseRules.Officers.Select(rule => rule with { Article = $"{TransferLaw.CrimeTransferRules}第五条" }),
             new(
                 "transfer-open",
-                "还没有移送涉嫌犯罪",
+                "尚未移送涉嫌犯罪",
                 "",
                 async it => (await it.SubProcedures()).Any(procedure => procedure is CrimeTransfer earlier && earlier.IsStanding()),
                 "本案已有涉嫌犯罪移送，请在该移送中继续办理。"

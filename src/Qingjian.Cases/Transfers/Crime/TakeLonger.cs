@@ -31,17 +31,17 @@ internal sealed class TakeLonger(CaseServices services, FileStore files, Ruleboo
         [
             new(
                 "longest-review",
-                "还没有适用这一期限或者更长的期限",
+                "尚未适用该期限或更长的期限",
                 $"{TransferLaw.LinkageMeasures}第九条",
                 async it => (await LoadClock(it.Procedure, it.Work)).Extensions.Any(earlier => earlier.Step >= (int)it.Request.Ground),
-                "已经适用这一期限或者更长的期限，不能再延长。"
+                "已经适用该期限或更长的期限，不能再延长。"
             )
             {
                 Field = "ground",
             },
             new("review-over", "审查期限尚未届满", $"{TransferLaw.LinkageMeasures}第九条", async it =>
                 await LoadClock(it.Procedure, it.Work) is var clock && GetReplyDay(it.Work, it.Request) > clock.DueOn
-                    ? $"审查期限已于{clock.Shown}届满，不能再延长，请即决定是否立案。"
+                    ? $"审查期限已于{clock.Shown}届满，不能再延长，请立即决定是否立案。"
                     : null
             ),
         ];

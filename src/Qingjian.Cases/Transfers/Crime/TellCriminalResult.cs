@@ -8,7 +8,7 @@ internal sealed class TellCriminalResult(CaseServices services, FileStore files)
     internal sealed record Request(
         long Version,
         [FormField("结果")] CriminalResult Result,
-        [FormField("内容", MaxLength = 2000, Hint = "作出机关、刑罚和罚金，或者予以行政处罚的检察意见")] string Text,
+        [FormField("内容", MaxLength = 2000, Hint = "作出机关、刑罚和罚金，或予以行政处罚的检察意见")] string Text,
         [FormField("文号", Optional = true, MaxLength = 60)] string? Number,
         [FormField("作出日期", Optional = true, Hint = ReplyHints.On)] DateOnly? On,
         [FormField("生态环境部门收到日期", Optional = true, Hint = ReplyHints.ToldOn)] DateOnly? ToldOn,

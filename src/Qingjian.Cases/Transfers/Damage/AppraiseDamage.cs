@@ -11,7 +11,7 @@ internal sealed class AppraiseDamage(CaseServices services, FileStore files) : D
         [FormField("出具日期")] DateOnly On,
         [FormField("鉴定评估机构（专家）和结论", MaxLength = 4000)] string Text,
         [FormField("损害数额（元）")] Money Amount,
-        [FormField("鉴定评估报告或者专家意见")] IReadOnlyList<string> FileIds
+        [FormField("鉴定评估报告或专家意见")] IReadOnlyList<string> FileIds
     ) : IDamageNote;
 
     protected override Rule<ProcedureRequest<DamageClaim, Request>>[] RequestRules => [.. base.RequestRules, RequireAmount(request => request.Amount)];

@@ -45,12 +45,12 @@ internal abstract class DamageAction<TRequest>(CaseServices services, FileStore 
                 "日期在发现线索之后，不晚于今天",
                 "",
                 it => it.Request.On > it.Today || it.Request.On < it.Case.FoundOn,
-                "日期应在发现线索之后、今天之前。"
+                "日期不得早于发现线索之日，不得晚于今天。"
             )
             {
                 Field = "on",
             },
-            new("damage-proof", "须有文书或者报告的，已经上传", DamageStateMachine.Rules, it =>
+            new("damage-proof", "须有文书或报告的，已经上传", DamageStateMachine.Rules, it =>
                 it.Request.FileIds is null or [] && RequiredDocument(it.Procedure) is { } proof ? $"请上传{proof}（{DamageStateMachine.Rules}）。" : null
             )
             {
@@ -77,7 +77,7 @@ internal abstract class DamageAction<TRequest>(CaseServices services, FileStore 
             "金额不是负数，精确到分",
             "",
             it => getAmount(it.Request) is var amount && (amount.Yuan is < 0 or > 1_000_000_000_000m || !amount.IsWholeFen),
-            "金额以元为单位，不能为负数或者超过一万亿，最多两位小数。"
+            "金额以元为单位，不能为负数或超过一万亿，最多两位小数。"
         )
         {
             Field = "amount",

@@ -9,7 +9,7 @@ internal sealed class RaiseDamageClue(CaseServices services) : CaseAction<RaiseD
     internal sealed record Request(
         long Version,
         [FormField<DamageClaim>(Hint = "受损的水体、土壤、生物等，范围和程度")] string Harm,
-        [FormField<DamageClaim>(Optional = true, Hint = "不填为本案当事人")] string? Liable
+        [FormField<DamageClaim>(Optional = true, Hint = "不填默认为本案当事人")] string? Liable
     ) : IRequest;
 
     protected override Rule<CaseWork>[] Rules => [CaseRules.Handler with { OfCaller = true }];

@@ -5,12 +5,12 @@ namespace Qingjian.Cases.Transfers.Damage;
 
 internal sealed record DamageTerms(
     long Version,
-    [FormField("签订或者生效日期")] DateOnly On,
+    [FormField("签订或生效日期")] DateOnly On,
     [FormField("主要内容", MaxLength = 4000)] string Text,
-    [FormField("应缴赔偿金（元）", Hint = "只须修复的填 0")] Money Amount,
-    [FormField<DamageClaim>("修复内容", Optional = true, Hint = "只须赔偿的留空")] string? Repair,
-    [FormField("履行期限", Optional = true, Hint = "有赔偿金或者修复内容的必须填写")] DateOnly? PerformBy,
-    [FormField("协议或者裁判文书")] IReadOnlyList<string> FileIds
+    [FormField("应缴赔偿金（元）", Hint = "仅需修复时填 0")] Money Amount,
+    [FormField<DamageClaim>("修复内容", Optional = true, Hint = "仅需赔偿时留空")] string? Repair,
+    [FormField("履行期限", Optional = true, Hint = "有赔偿金或修复内容的必须填写")] DateOnly? PerformBy,
+    [FormField("协议或裁判文书")] IReadOnlyList<string> FileIds
 ) : IDamageNote;
 
 /// <summary>Agreement or judgment says what is owed, and by when.</summary>
@@ -22,10 +22,10 @@ internal abstract class SettleDamage(CaseServices services, FileStore files, Dam
             RequireAmount(terms => terms.Amount),
             new(
                 "perform-by",
-                "有赔偿金或者修复内容的，写明履行期限",
+                "有赔偿金或修复内容的，写明履行期限",
                 "",
                 it => !AwardsNothing(it.Request) && !(it.Request.PerformBy >= it.Request.On),
-                "请填写履行期限，不早于签订或者生效日期。"
+                "请填写履行期限，不早于签订或生效日期。"
             )
             {
                 Field = "performBy",
@@ -51,7 +51,7 @@ internal sealed class AgreeOnDamage(CaseServices services, FileStore files) : Se
     protected override Rule<ProcedureRequest<DamageClaim, DamageTerms>>[] RequestRules =>
         [
             .. base.RequestRules,
-            new("nothing-agreed", "协议载明赔偿金或者修复内容", "", it => AwardsNothing(it.Request), "协议须载明赔偿金或者修复内容。") { Field = "amount" },
+            new("nothing-agreed", "协议载明赔偿金或修复内容", "", it => AwardsNothing(it.Request), "协议须载明赔偿金或修复内容。") { Field = "amount" },
         ];
 }
 

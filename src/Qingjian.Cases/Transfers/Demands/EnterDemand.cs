@@ -12,7 +12,7 @@ internal sealed class EnterDemand(CaseServices services) : CaseAction<EnterDeman
         [FormField<TransferDemand>] string Number,
         [FormField("应当移送的理由", MaxLength = 2000)] string Text,
         [FormField("作出日期", Optional = true, Hint = ReplyHints.On)] DateOnly? On = null,
-        [FormField("收到日期", Optional = true, Hint = "移送的期限自次日起算；不填为今天")] DateOnly? ToldOn = null,
+        [FormField("收到日期", Optional = true, Hint = "移送的期限自次日起算；不填默认为今天")] DateOnly? ToldOn = null,
         [FormField("检察意见书", Optional = true, Hint = ReplyHints.Files)] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
@@ -26,7 +26,7 @@ internal sealed class EnterDemand(CaseServices services) : CaseAction<EnterDeman
             CaseRules.Handler.When(it => !it.Caller.IsOutside) with
             {
                 OfCaller = true,
-                Condition = "由检察人员提出，或者由本案的承办人登记",
+                Condition = "由检察人员提出，或由本案的承办人登记",
             },
             new(
                 "demand-open",
@@ -37,7 +37,7 @@ internal sealed class EnterDemand(CaseServices services) : CaseAction<EnterDeman
             ),
             new(
                 "transferred-already",
-                "还没有移送公安机关",
+                "尚未移送公安机关",
                 $"{TransferLaw.LinkageMeasures}第十五条",
                 async it => (await it.SubProcedures()).Any(procedure => procedure is CrimeTransfer { DeliveredAt: not null } crime && crime.IsStanding()),
                 "本案已经移送公安机关；对不立案有异议的，进行立案监督。"

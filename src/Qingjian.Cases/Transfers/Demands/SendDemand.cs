@@ -7,7 +7,7 @@ internal static class SendDemand
 {
     internal sealed record Request(
         [FormField("当事人", Hint = "与文书上的名称一致")] string PartyName,
-        [FormField("立案文号或者处罚决定书文号", MaxLength = 60)] string CaseNumber,
+        [FormField("立案文号或处罚决定书文号", MaxLength = 60)] string CaseNumber,
         [FormField<TransferDemand>] string Procuratorate,
         [FormField<TransferDemand>] string Number,
         [FormField("应当移送的理由", MaxLength = 2000)] string Text,
@@ -24,7 +24,7 @@ internal static class SendDemand
         var owners = await db.Set<Paper>().Where(paper => paper.Number == number).Select(paper => paper.OwnerId).ToListAsync(ct);
         var caseFile = await db.Set<Case>().AsNoTracking().FirstOrDefaultAsync(each => owners.Contains(each.Id), ct);
         if (caseFile is null || CodeText.Normalise(caseFile.Party.Name, out _) != CodeText.Normalise(request.PartyName, out _))
-            return Refusal.OfField("case-unknown", "caseNumber", "本辖区没有当事人和文号都相符的案件，请核对，或者向生态环境部门查询。");
+            return Refusal.OfField("case-unknown", "caseNumber", "本辖区没有当事人和文号都相符的案件，请核对，或向生态环境部门查询。");
         var input = new EnterDemand.Request(caseFile.Version, request.Procuratorate, request.Number, request.Text, FileIds: request.FileIds);
         if (!(await workflow.RunForUser<EnterDemand, EnterDemand.Request>(caseFile.Id, input, ct)).Try(out var done, out var problem))
             return problem;

@@ -56,7 +56,7 @@ internal sealed class TransferDemand : Correspondence, IStateful<DemandState>
 
     // As during a transfer, a penalty without a fine need not wait (art 16).
     public override Refusal? CheckCanDecide(Penalty? penalty) =>
-        State == DemandState.Open && penalty is not { Fine: null } ? RefuseStep("先决定罚款或者不予处罚") : null;
+        State == DemandState.Open && penalty is not { Fine: null } ? RefuseStep("先决定罚款或不予处罚") : null;
 
     private InboxEntry[] InboxEntries() =>
         State switch

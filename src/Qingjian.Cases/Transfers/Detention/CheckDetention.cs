@@ -11,7 +11,7 @@ internal sealed class CheckDetention(CaseServices services) : ByApprover<Detenti
     /// <param name="Result">Null if only the text of the opinion states the result.</param>
     internal sealed record Request(
         long Version,
-        [FormField("审核结果", Optional = true, Hint = "同意或者不同意的交负责人决定，退回补正的交还承办人")] DetentionFinding? Result,
+        [FormField("审核结果", Optional = true, Hint = "同意或不同意的交负责人决定，退回补正的交还承办人")] DetentionFinding? Result,
         [FormField("审核意见", MaxLength = 2000)] string Reason,
         [FormField(IHasApprovalItems.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
     ) : IHasApprovalItems

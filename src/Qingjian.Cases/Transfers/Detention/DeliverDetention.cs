@@ -12,7 +12,7 @@ internal sealed class DeliverDetention(CaseServices services, Materials material
     internal sealed record Request(
         long Version,
         [FormField("公安机关", Picker = Picker.Police, MaxLength = 60, Hint = "移送原件，移送前将案卷材料复印备查", From = AuthorityFact.Police)] string Police,
-        [FormField("移送案发地的县级机关", Optional = true, Hint = "不选则移送本局的同级机关；选了的，请核对上面的名称")] bool ToCounty
+        [FormField("移送案发地的县级机关", Optional = true, Hint = "不选则移送本局的同级机关；选择后请核对上方的名称")] bool ToCounty
     ) : IRequest;
 
     private static readonly Rule<DetentionTransfer> Approved = new(

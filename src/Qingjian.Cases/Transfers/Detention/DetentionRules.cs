@@ -50,10 +50,10 @@ internal sealed class DetentionRules(TransferLaw law, CaseLaw causes, ICrimeHint
             .. OfCase.Select(rule => rule.For<ProcedureWork<DetentionTransfer>>(it => it.Work)),
             new(
                 "no-ground",
-                "本案现在认定的违法行为仍属于移送的情形",
+                "本案目前认定的违法行为仍属于移送的情形",
                 $"{TransferLaw.PenaltyMeasures}第十七条",
                 it => !ProposeDetention.ListGrounds(law, causes, it.Case).Any(ground => ground.Name == it.Procedure.Ground),
-                "本案现在认定的违法行为不属于提请时所选的情形。请局领导“不批准移送”。"
+                "本案目前认定的违法行为不属于提请时所选的情形。请局领导“不批准移送”。"
             ),
         ];
 }

@@ -132,7 +132,7 @@ internal sealed class DetentionTransfer : Transfer, IStateful<DetentionState>, I
         );
 
     public override string? DescribeClosingBlocker() =>
-        this.DescribeDueLetter() ?? (State is Refused or Detained or Returned or Lapsed ? null : $"办完行政拘留移送（现为“{State.InChinese()}”）");
+        this.DescribeDueLetter() ?? (State is Refused or Detained or Returned or Lapsed ? null : $"办结行政拘留移送（现为“{State.InChinese()}”）");
 
     private IEnumerable<InboxEntry> InboxEntries() =>
         State switch

@@ -23,7 +23,7 @@ internal sealed class ProposeDetention(CaseServices services, TransferLaw law, C
         public string? Late { get; init; }
 
         /// <summary>Required where the ground depends on an aggravation that the case has not found.</summary>
-        [FormField("情节严重或者造成后果的事实", Optional = true, MaxLength = 1000)]
+        [FormField("情节严重或造成后果的事实", Optional = true, MaxLength = 1000)]
         public string? Circumstances { get; init; }
 
         [FormField(DetainedPersons.ProofLabel, Optional = true, Hint = DetainedPersons.ProofHint)]
@@ -48,7 +48,7 @@ internal sealed class ProposeDetention(CaseServices services, TransferLaw law, C
             .. CaseRules.Officers,
             new(
                 "transfer-open",
-                "还没有移送行政拘留",
+                "尚未移送行政拘留",
                 "",
                 async it => (await it.SubProcedures()).Any(procedure => procedure is DetentionTransfer earlier && earlier.IsStanding()),
                 "本案已有行政拘留移送，请在该移送中继续办理。"
@@ -81,7 +81,7 @@ internal sealed class ProposeDetention(CaseServices services, TransferLaw law, C
                 "经核查尚不构成犯罪",
                 $"{TransferLaw.DetentionMeasures}第二条",
                 it => !it.Request.NoCrime,
-                "尚不构成犯罪的才移送行政拘留。涉嫌犯罪的，请移送涉嫌犯罪。"
+                "尚不构成犯罪的才移送行政拘留。如涉嫌犯罪，请移送涉嫌犯罪。"
             )
             {
                 Field = "noCrime",
@@ -104,7 +104,7 @@ internal sealed class ProposeDetention(CaseServices services, TransferLaw law, C
             {
                 Field = "ground",
             },
-            new("ground-unproven", "以情节严重等为条件而案卷没有认定的，写明事实并附证据", "行政处罚法第四十条", it =>
+            new("ground-unproven", "以情节严重等为条件而案卷未认定的，写明事实并附证据", "行政处罚法第四十条", it =>
                 FindGround(it.Case, it.Request) is { Unfound: { } aggravation }
                 && (string.IsNullOrWhiteSpace(it.Request.Circumstances) || it.Request.FileIds is null or [])
                     ? $"该情形以“{aggravation.InChinese()}”为条件，案卷中尚未认定。请填写相应事实并上传证据，交法制审核。"
@@ -118,7 +118,7 @@ internal sealed class ProposeDetention(CaseServices services, TransferLaw law, C
                 "公安机关退回后再次移送的，附有新的证据",
                 $"{TransferLaw.DetentionMeasures}第十五条",
                 async it => it.Request.FileIds is null or [] && await WasReturned(it.Work, FindGround(it.Case, it.Request)!),
-                "公安机关已经退回本案的同一移送。取得新证据的，请上传后再提请；没有的，应当结案。"
+                "公安机关已经退回本案的同一移送。如取得新证据，请上传后再提请；如无新证据，应当结案。"
             )
             {
                 Field = "fileIds",

@@ -10,14 +10,9 @@ internal sealed class EnterCrimeFigures(CaseServices services, HintsOfCase hints
 
     internal sealed record Request(
         long Version,
-        [FormField(
-            "危险废物数量（吨）",
-            Optional = true,
-            Hint = "现场检查笔录记载的重量已自动比对，无需再填；不清楚的各项留空",
-            From = TransferFact.CrimeFigure
-        )]
+        [FormField("危险废物数量（吨）", Optional = true, Hint = "现场检查笔录记载的重量已自动比对，无需再填；不详的各项留空", From = TransferFact.CrimeFigure)]
             decimal? Tonnes = null,
-        [FormField("重金属", Optional = true, Hint = "本局样品的结果已经自动比对，不用再填；其他报告填最接近入罪标准的一种", From = TransferFact.CrimeFigure)]
+        [FormField("重金属", Optional = true, Hint = "本局样品的结果已经自动比对，无需再填；其他报告填最接近入罪标准的一种", From = TransferFact.CrimeFigure)]
             HeavyMetal? Metal = null,
         [FormField("重金属浓度", Optional = true, From = TransferFact.CrimeFigure)] decimal? Value = null,
         [FormField("排放限值", Optional = true, Hint = "单位与浓度相同", From = TransferFact.CrimeFigure)] decimal? Limit = null,
@@ -25,9 +20,9 @@ internal sealed class EnterCrimeFigures(CaseServices services, HintsOfCase hints
         [FormField("公私财产损失（元）", Optional = true, From = TransferFact.CrimeFigure)] Money? Loss = null,
         [FormField("集中式饮用水水源取水中断（小时）", Optional = true, From = TransferFact.CrimeFigure)] decimal? IntakeHours = null,
         [FormField("中断的是县级城区以上的水源", Optional = true, From = TransferFact.CrimeFigure)] bool CountyIntake = false,
-        [FormField("涉及放射性、传染性或者有毒物质", Optional = true, From = TransferFact.CrimeFigure)] bool Toxic = false,
+        [FormField("涉及放射性、传染性或有毒物质", Optional = true, From = TransferFact.CrimeFigure)] bool Toxic = false,
         [FormField("位于饮用水水源保护区等重点保护区域", Optional = true, From = TransferFact.CrimeFigure)] bool ProtectedArea = false,
-        [FormField("篡改、伪造自动监测数据或者干扰自动监测设施", Optional = true, From = TransferFact.CrimeFigure)] bool Tampered = false,
+        [FormField("篡改、伪造自动监测数据或干扰自动监测设施", Optional = true, From = TransferFact.CrimeFigure)] bool Tampered = false,
         [FormField("重污染天气预警期间超标排放", Optional = true, From = TransferFact.CrimeFigure)] bool InAlert = false,
         [FormField("一年内提供虚假证明文件数量较大", Optional = true, From = TransferFact.CrimeFigure)] bool ManyCertificates = false,
         [FormField("提供专门用于机动车排放检验作弊的程序、工具", Optional = true, From = TransferFact.CrimeFigure)] bool CheatingTools = false

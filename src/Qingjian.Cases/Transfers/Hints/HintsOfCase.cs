@@ -87,7 +87,7 @@ internal sealed class HintsOfCase(
             hints.Count == 0
             && caseFile.Violations().FirstOrDefault(one => (one.Number > 1 || firstFacts.Values.Count == 0) && causes.MayBeCrime(one)) is { } risky
         )
-            hints.Add(new(GeneralHintCode, risky.ShortName(), "", HintStanding.Unknown, "这类行为可能构成犯罪；涉及的物质、数量、违法所得和后果须查明"));
+            hints.Add(new(GeneralHintCode, risky.ShortName(), "", HintStanding.Unknown, "该类行为可能构成犯罪；涉及的物质、数量、违法所得和后果须查明"));
         var transfers = caseFile.Tracks.Exists(track => track.Type == CrimeTransfer.Type)
             ? await db.Set<CrimeTransfer>().AsNoTracking().Where(each => each.CaseId == caseFile.Id).ToListAsync(ct)
             : [];
@@ -133,7 +133,7 @@ internal sealed class HintsOfCase(
             );
         var openText = $"本案有涉嫌犯罪的提示尚未处理：{working}。";
         var optionsText =
-            $"涉嫌犯罪的，请{(caseFile.State == CaseState.Filing ? "先立案，再" : "")}“提请移送涉嫌犯罪”；不涉嫌的，请“认定不涉嫌犯罪”，报局领导批准。";
+            $"如涉嫌犯罪，请{(caseFile.State == CaseState.Filing ? "先立案，再" : "")}“提请移送涉嫌犯罪”；如不涉嫌，请“认定不涉嫌犯罪”，报局领导批准。";
         return caseHints.OpenHints().Any(hint => hint.Reached) ? new("提请移送涉嫌犯罪", "proposeCrimeTransfer", ByHead: false, openText + optionsText)
             : caseHints.Figures is null ? new("核对是否涉嫌犯罪", "enterCrimeFigures", ByHead: false, $"{openText}请先“核对是否涉嫌犯罪”。{optionsText}")
             : new("认定是否涉嫌犯罪", "dismissCrimeHints", ByHead: false, openText + optionsText);

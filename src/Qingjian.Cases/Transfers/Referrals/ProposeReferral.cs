@@ -13,8 +13,8 @@ internal sealed class ProposeReferral(CaseServices services, CaseLaw law) : Case
         [FormField("受移送机关", Picker = Picker.Unit, MaxLength = 60)] string Recipient,
         [FormField("对方是生态环境部门", Optional = true)] bool ToBureau,
         [FormField<Referral>] string Why,
-        [FormField<Referral>(Optional = true, Hint = "本案是其他机关移送来的才须填写")] string? Designation,
-        [FormField("报送事由", Optional = true, Hint = "条文规定的处罚须由政府批准或者其他机关决定的才选；整案移送的不选")] ImposedBy? Decides = null
+        [FormField<Referral>(Optional = true, Hint = "本案是其他机关移送来时须填写")] string? Designation,
+        [FormField("报送事由", Optional = true, Hint = "条文规定的处罚须由政府批准或其他机关决定时选择；整案移送无需选择")] ImposedBy? Decides = null
     ) : IRequest;
 
     protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
@@ -23,11 +23,11 @@ internal sealed class ProposeReferral(CaseServices services, CaseLaw law) : Case
         [
             Falls.PenaltyRemains.For<CaseRequest<Request>>(it => it.Work).When(it => it.Request.Decides is not null) with
             {
-                Condition = "报请其他机关处罚的，案件没有终止，处罚决定没有被撤销",
+                Condition = "报请其他机关处罚的，案件未终止，处罚决定未被撤销",
             },
             new("not-ordered", "报送事由是本案应当报送而尚未报送的处罚", "", async it =>
                 it.Request.Decides is { } by && !(await ListOwedReferrals(it.Work)).Exists(each => each.By == by)
-                    ? $"本案没有须“{by.InChinese()}”而尚未报送的处罚，请改选；整案移送的不选这一项。"
+                    ? $"本案没有须“{by.InChinese()}”而尚未报送的处罚，请改选；整案移送无需选择该项。"
                     : null
             )
             {

@@ -81,7 +81,7 @@ internal sealed class Referral : Transfer, IStateful<ReferralState>, IRestsOnPen
     public override InboxSummary DescribeForInbox() => DescribeForInbox(Type, "移送其他机关", State.InChinese(), InboxEntries());
 
     public override string? DescribeClosingBlocker() =>
-        this.DescribeDueLetter() ?? (State is Proposed or Approved or Delivered ? $"办完向{Recipient}的移送（现为“{State.InChinese()}”）" : null);
+        this.DescribeDueLetter() ?? (State is Proposed or Approved or Delivered ? $"办结向{Recipient}的移送（现为“{State.InChinese()}”）" : null);
 
     private IEnumerable<InboxEntry> InboxEntries() =>
         State switch

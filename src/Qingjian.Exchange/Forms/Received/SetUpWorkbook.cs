@@ -157,7 +157,7 @@ internal static class SetUpWorkbook
                 || list.Columns.Any(column => column is null)
                 || list.Columns.DistinctBy(each => each.Column).Count() < list.Columns.Count
             )
-                yield return $"{rows}没有选列，或有重复的列。";
+                yield return $"{rows}未选择列，或有重复的列。";
             if (list.FirstRow < 1 || list.FirstRow > list.LastRow || !list.Columns.All(column => CanFillColumn(list, column.Column)))
                 yield return $"{rows}含有公式或跨行合并的单元格，或超出了表格。";
             if (subject is null || !Enum.IsDefined(list.Span) || !subject.Days.DefaultIfEmpty("").Contains(list.DayField))
@@ -176,7 +176,7 @@ internal static class SetUpWorkbook
                 yield return $"第{rule.Row}行第{rule.Column}列是公式，或不是表格中可填的单元格。";
             var cell = CellArea.Of(rule.Row, rule.Column);
             if (!assigned.Add((rule.Sheet, rule.Row, rule.Column)) || rules.Lists.Any(list => list.Covers(rule.Sheet, rule.Row, rule.Column)))
-                yield return $"{cell}被设置了两次。";
+                yield return $"{cell}重复设置。";
             if (rule.Text?.Length > RuleProposal.MaxTextLength || rule is { Text: not null, Figure: not null })
                 yield return $"{cell}的文字超过{RuleProposal.MaxTextLength}字，或同时设置了数字。";
             if (rule.Figure is { Question: var question } figure)

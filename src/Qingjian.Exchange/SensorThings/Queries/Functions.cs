@@ -58,7 +58,7 @@ internal static class Functions
             throw UnansweredException.Unsupported($"函数 {name}");
         var function = All[name]
             .FirstOrDefault(each => each.Takes.Length == arguments.Count && each.Takes.Zip(arguments).All(pair => Fits(pair.First, pair.Second)))
-            ?? throw UnansweredException.BadRequest($"函数 {name} 的参数个数或者类型不对");
+            ?? throw UnansweredException.BadRequest($"函数 {name} 的参数个数或类型不正确");
         return new(
             name,
             function.Gives,

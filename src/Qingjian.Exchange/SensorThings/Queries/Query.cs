@@ -89,7 +89,7 @@ internal sealed class Query
                 After = Observation.Parse(text) ?? throw UnansweredException.BadRequest("$skiptoken 只能照 @iot.nextLink 原样使用");
                 break;
             case "$count":
-                Count = bool.TryParse(text, out var wanted) ? wanted : throw UnansweredException.BadRequest("$count 只能是 true 或者 false");
+                Count = bool.TryParse(text, out var wanted) ? wanted : throw UnansweredException.BadRequest("$count 只能是 true 或 false");
                 break;
             case "$select":
                 Select = [.. Tokens.Split(text, ',').Select(ParseSelectItem).Distinct()];
@@ -109,7 +109,7 @@ internal sealed class Query
     private static int ParseNumber(string name, string text) =>
         long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             ? (int)Math.Min(number, int.MaxValue / 2)
-            : throw UnansweredException.BadRequest($"{name} 应当是零或者正整数");
+            : throw UnansweredException.BadRequest($"{name} 应当是零或正整数");
 
     private Ordering ParseOrdering(string text)
     {
@@ -129,7 +129,7 @@ internal sealed class Query
 
     private string ParseSelectItem(string name) =>
         name is "selfLink" or "@iot.selfLink" ? "@iot.selfLink"
-        : name.Contains('/', StringComparison.Ordinal) ? throw UnansweredException.Unsupported($"在 $select 里写路径（{name}）")
+        : name.Contains('/', StringComparison.Ordinal) ? throw UnansweredException.Unsupported($"在 $select 中写路径（{name}）")
         : Set.FindProperty(name)?.Name ?? Set.FindLink(name)?.Name ?? throw UnansweredException.BadRequest($"{Set.Name} 没有属性“{name}”");
 
     // A/B(options) is A($expand=B(options)).
@@ -137,7 +137,7 @@ internal sealed class Query
     {
         var steps = Tokens.Split(item, '/');
         var (name, optionsText) = Tokens.SplitBrackets(steps[0]);
-        var link = Set.FindLink(name) ?? throw UnansweredException.BadRequest($"{Set.Name} 没有可以展开的“{name}”");
+        var link = Set.FindLink(name) ?? throw UnansweredException.BadRequest($"{Set.Name} 没有可展开的“{name}”");
         var options = Tokens
             .Split(optionsText ?? "", ';')
             .Where(option => option.Length > 0)

@@ -76,7 +76,7 @@ internal sealed record Call(string Name, Sort Gives, Func<object?[], object?> Wo
         }
         catch (Exception fault) when (fault is ArithmeticException or ArgumentException or ApplicationException)
         {
-            throw UnansweredException.BadRequest($"{Name} 算不出结果，请看是否除以零、数值或时间超出范围、图形无效");
+            throw UnansweredException.BadRequest($"{Name} 无法计算结果，请看是否除以零、数值或时间超出范围、图形无效");
         }
     }
 

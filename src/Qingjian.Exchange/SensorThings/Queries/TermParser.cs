@@ -41,7 +41,7 @@ internal sealed class TermParser(string text, EntitySet set, DateTimeOffset now)
             { Value: { } literal } => literal,
             { Text: "not" } => FoldConstants(Operators.BuildNot(ParseOperand())),
             { Text: "-" } => FoldConstants(Operators.BuildBinary("sub", new Literal(0m), ParseOperand())),
-            { Text: "(" } => ParseArguments() is [var inner] ? inner : throw UnansweredException.BadRequest("括号里要有一个式子"),
+            { Text: "(" } => ParseArguments() is [var inner] ? inner : throw UnansweredException.BadRequest("括号中要有一个式子"),
             var token when !char.IsLetter(token.Text[0]) && token.Text[0] != '@' => throw MisplacedError(token),
             { Text: var name } when name.EndsWith("/any", StringComparison.Ordinal) || name.EndsWith("/all", StringComparison.Ordinal) =>
                 throw UnansweredException.Unsupported(" any 和 all"),
@@ -101,7 +101,7 @@ internal sealed class TermParser(string text, EntitySet set, DateTimeOffset now)
 
     private bool TryConsume(string sign) => tokens.TryPeek(out var next) && next.Text == sign && tokens.TryDequeue(out _);
 
-    private Token NextToken() => tokens.TryDequeue(out var next) ? next : throw UnansweredException.BadRequest($"“{text}”没有写完");
+    private Token NextToken() => tokens.TryDequeue(out var next) ? next : throw UnansweredException.BadRequest($"“{text}”未写完");
 
-    private UnansweredException MisplacedError(Token token) => UnansweredException.BadRequest($"“{text}”里的“{token.Text}”不该在这个位置");
+    private UnansweredException MisplacedError(Token token) => UnansweredException.BadRequest($"“{text}”中的“{token.Text}”不该在该位置");
 }

@@ -24,7 +24,7 @@ internal static partial class Tokens
                 parts.Add(text[start..at].Trim());
                 start = at + 1;
             }
-        return depth != 0 || quoted ? throw UnansweredException.BadRequest($"“{text}”里的括号或者引号没有成对") : [.. parts, text[start..].Trim()];
+        return depth != 0 || quoted ? throw UnansweredException.BadRequest($"“{text}”中的括号或引号没有成对") : [.. parts, text[start..].Trim()];
     }
 
     /// <summary>Splits a text such as <c>Things('a')</c> into its name and the content of its brackets.</summary>
@@ -43,7 +43,7 @@ internal static partial class Tokens
         }
         catch (Exception fault) when (fault is FormatException or OverflowException or ArgumentException or ParseException)
         {
-            throw UnansweredException.BadRequest($"读不懂“{match.Value}”");
+            throw UnansweredException.BadRequest($"无法识别“{match.Value}”");
         }
     }
 
@@ -58,7 +58,7 @@ internal static partial class Tokens
             ("quoted", _) => new(quoted),
             // A plus sign that was not escaped arrives as a blank.
             ("instant", _) => new(DateTimeOffset.Parse(text.Replace(' ', '+'), CultureInfo.InvariantCulture)),
-            ("zoneless", _) => throw UnansweredException.BadRequest($"时间 {text} 要带时区，例如 Z 或者 +08:00"),
+            ("zoneless", _) => throw UnansweredException.BadRequest($"时间 {text} 要带时区，例如 Z 或 +08:00"),
             ("day", _) => new(BeijingTime.StartOf(DateOnly.Parse(text, CultureInfo.InvariantCulture))),
             ("clock", _) => new(TimeSpan.ParseExact(text, ["c", @"hh\:mm"], CultureInfo.InvariantCulture)),
             ("number", _) => new(decimal.Parse(text, NumberStyles.Float, CultureInfo.InvariantCulture)),

@@ -22,7 +22,7 @@ internal sealed class AssignImprovement(InsightDb db, IPersonnel personnel, IPos
     {
         var sheet = (await db.Set<KeptSheet>().AsNoTracking().SingleAsync(kept => kept.Id == entity.Id, work.Cancellation)).Sheet;
         if (sheet.Gauges.FirstOrDefault(each => each.Head.Key == request.Gauge) is not { } gauge)
-            return Refusal.OfField("improvement-gauge", "gauge", "请从这次评估的指标中选择一项。");
+            return Refusal.OfField("improvement-gauge", "gauge", "请从本次评估的指标中选择一项。");
         var owner = await personnel.Find(request.OwnerId, work.Cancellation);
         var division = owner?.Division.StartsWith(DivisionScope.Prefix(entity.Division), StringComparison.Ordinal) == true ? owner.Division : entity.Division;
         if (await Improvement.ValidateAssignment(owner, division, request.DueOn, holders, work) is { } unfit)

@@ -64,15 +64,15 @@ internal sealed class Improvement : IStateful<ImprovementState>
     /// <summary>Why an item of this area cannot be assigned to this owner with this deadline; null if it can.</summary>
     public static async Task<Refusal?> ValidateAssignment(Employee? owner, string division, DateOnly dueOn, IPostHolders holders, UnitOfWork work) =>
         owner is not { Left: false } || !division.StartsWith(DivisionScope.Prefix(owner.Division), StringComparison.Ordinal)
-            ? Refusal.OfField("improvement-owner", "ownerId", "请选择管辖这个地区的机构的在岗人员。")
+            ? Refusal.OfField("improvement-owner", "ownerId", "请选择管辖该地区的机构的在岗人员。")
         : !(await holders.ListHolders(Permission.ReadReports, work.Cancellation)).ContainsKey(owner.Id)
-            ? Refusal.OfField("improvement-no-account", "ownerId", $"{owner.Name}没有能办理改进事项的账号。请另选责任人，或者请安全管理员先开通。")
+            ? Refusal.OfField("improvement-no-account", "ownerId", $"{owner.Name}没有能办理改进事项的账号。请另选责任人，或请安全管理员先开通。")
         : dueOn < work.Today || dueOn > work.Today.AddYears(5) ? Refusal.OfField("improvement-due", "dueOn", "完成期限应在今天起的五年之内，请改正。")
         : null;
 
     /// <summary>Why the caller may not judge this work, or null.</summary>
     public Refusal? CheckMayJudge(Caller caller) =>
-        caller.Is(OwnerId) ? Refusal.OfCaller("improvement-own", "责任人不能验收、调整或者撤销自己的改进事项，请由其他负责人办理。")
+        caller.Is(OwnerId) ? Refusal.OfCaller("improvement-own", "责任人不能验收、调整或撤销自己的改进事项，请由其他负责人办理。")
         : ByDivision.StartsWith(caller.Division, StringComparison.Ordinal) ? null
         : Refusal.OfCaller("improvement-from-above", "这是上级交办的改进事项，验收、调整和撤销由交办的机关办理。");
 

@@ -5,7 +5,7 @@ internal sealed class UrgeImprovement : EntityAction<Improvement, ReasonRequest>
 {
     public override Task<Refusal?> Guard(Improvement entity, UnitOfWork work) =>
         Task.FromResult(
-            entity.CheckMayJudge(work.Caller) ?? (work.Now > entity.DueAt ? null : Refusal.Of("improvement-not-late", "完成期限还没有到，逾期后才能催办。"))
+            entity.CheckMayJudge(work.Caller) ?? (work.Now > entity.DueAt ? null : Refusal.Of("improvement-not-late", "完成期限未到，逾期后才能催办。"))
         );
 
     public override Task<Refusal?> Execute(Improvement entity, ReasonRequest request, UnitOfWork work)

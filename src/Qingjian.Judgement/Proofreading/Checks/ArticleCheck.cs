@@ -42,7 +42,7 @@ internal static class ArticleCheck
                 "power-unshown",
                 FindingGrade.Doubt,
                 "须核对本机关的处罚权",
-                $"{charge.Penalty.InChinese()}的处罚机关是“{row.Basis.Authority}”，文中没有写处罚权的来源。{recorded}"
+                $"{charge.Penalty.InChinese()}的处罚机关是“{row.Basis.Authority}”，文中未写明处罚权的来源。{recorded}"
             )
             {
                 Marks = proof.Marks(charge.Penalty),
@@ -91,11 +91,11 @@ internal static class ArticleCheck
         if (charge.EarlierWording is { } law)
             proof.AddUnchecked(Point, $"行为早于案由库所收的《{law}》文本，当时的条号和罚款幅度可能不同，请对照当时的文本");
         else if (!charge.Penalty.All(place => charge.OfLaws.Exists(each => each.Penalty[0].Law == place.Law)))
-            proof.AddUnchecked(Point, $"案由库没有收入{cited}，请对照原文；法制人员可以在“法规与裁量”里补充");
+            proof.AddUnchecked(Point, $"案由库未收录{cited}，请对照原文；法制人员可以在“法规与裁量”中补充");
         else
             proof.Add(
                 (
-                    onlyDuties ? new PaperFinding("article-no-penalty", FindingGrade.Grave, "处罚依据不是罚则", $"{cited}规定的是义务，没有设定处罚。{instead}")
+                    onlyDuties ? new PaperFinding("article-no-penalty", FindingGrade.Grave, "处罚依据不是罚则", $"{cited}规定的是义务，未设定处罚。{instead}")
                     : leftOutEntry is not null
                         ? new(
                             "article-not-ours",
@@ -103,7 +103,12 @@ internal static class ArticleCheck
                             "所引罚则不在生态环境部门的案由之内",
                             $"{cited}：{leftOutEntry.Why.TrimEnd('。')}。请核对本机关的处罚权。{instead}"
                         )
-                    : new("article-unknown", FindingGrade.Doubt, "案由库里没有这条罚则", $"{cited}不是案由库所收的罚则，可能引错了条号，请对照原文。{instead}")
+                    : new(
+                        "article-unknown",
+                        FindingGrade.Doubt,
+                        "案由库中没有该条罚则",
+                        $"{cited}不是案由库所收的罚则，可能条号引用有误，请对照原文。{instead}"
+                    )
                 ) with
                 {
                     Marks = proof.Marks(charge.Penalty),
@@ -147,7 +152,7 @@ internal static class ArticleCheck
                 grade,
                 "违反的条款与处罚依据不对应",
                 correctPenalties.Count == 0
-                    ? $"{says}，文中引的是{charge.Duty.InChinese()}，请对照原文。"
+                    ? $"{says}，文中引用的是{charge.Duty.InChinese()}，请对照原文。"
                     : $"{says}；违反{charge.Duty.InChinese()}的，罚则是{(inArticle.Count > 0 ? inArticle : correctPenalties).Take(3).InChinese()}。"
             )
             {

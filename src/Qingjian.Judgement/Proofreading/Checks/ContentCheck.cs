@@ -31,14 +31,14 @@ internal static class ContentCheck
             var finding = new PaperFinding(
                 $"lacks-{part.Code}",
                 part.Grade,
-                $"没有读到{part.What}",
-                $"文书应当写明{part.What}。文中已经写了的，{Proof.FillInHint}。"
+                $"未读取到{part.What}",
+                $"文书应当写明{part.What}。如文中已写明，{Proof.FillInHint}。"
             );
             proof.AddMissing(finding with { Quotes = part.Item == 0 ? [] : [proof.Quote(article)] }, part.At, part.What);
         }
         if (scan.BreaksOff)
             proof.Add(
-                new("breaks-off", FindingGrade.Doubt, "文书不完整", "没有读到结尾和落款，所以没有核对缺项。请上传完整的文书。")
+                new("breaks-off", FindingGrade.Doubt, "文书不完整", "未读取到结尾和落款，因此未核对缺项。请上传完整的文书。")
                 {
                     Gap = new(proof.Text.ToOriginalPosition(proof.Text.Plain.Length), "此处缺结尾"),
                 }
@@ -46,10 +46,10 @@ internal static class ContentCheck
         else if (!Array.Exists(parts, part => part.Lacking))
             proof.AddCompared("当事人、文号、机关和日期是否写明");
         CheckIdentifiers(proof);
-        proof.AddUnchecked("证据是否充分、合法", "文书里只有证据的名称，请查案卷中的笔录、报告和照片");
+        proof.AddUnchecked("证据是否充分、合法", "文书中只有证据的名称，请查阅案卷中的笔录、报告和照片");
         proof.AddUnchecked("事实与所引条款是否相符", "系统只核对条款之间的关系，不判断事实，请对照条文阅读");
-        proof.AddUnchecked("是否符合裁量基准", "裁量情节要由证据认定，请按案卷在“法规与裁量”里重新计算");
-        proof.AddUnchecked("审批、盖章和送达", "文字上看不出法制审核、集体讨论、印章和送达，请查案卷");
+        proof.AddUnchecked("是否符合裁量基准", "裁量情节要由证据认定，请按案卷在“法规与裁量”中重新计算");
+        proof.AddUnchecked("审批、盖章和送达", "文字上无法判断法制审核、集体讨论、印章和送达，请查阅案卷");
     }
 
     private static void CheckIdentifiers(Proof proof)
@@ -72,7 +72,7 @@ internal static class ContentCheck
             .ToList();
         if (mistyped.Count > 0)
             proof.Add(
-                new("identity-number", FindingGrade.Defect, "身份证号码有误", "校验码对不上，错的可能是任何一位，请对照身份证逐位核对。")
+                new("identity-number", FindingGrade.Defect, "身份证号码有误", "校验码不正确，任何一位均可能有误，请对照身份证逐位核对。")
                 {
                     Marks = mistyped.ConvertAll(proof.Mark),
                 }

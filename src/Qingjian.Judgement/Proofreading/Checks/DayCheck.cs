@@ -12,7 +12,7 @@ internal static class DayCheck
     public static void Run(Proof proof)
     {
         foreach (var day in proof.Scan.Days.Impossible.Take(5))
-            proof.Add(new("day-impossible", FindingGrade.Defect, "日期不存在", $"没有“{day.Value}”这一天。") { Marks = [proof.Mark(day)] });
+            proof.Add(new("day-impossible", FindingGrade.Defect, "日期不存在", $"日期“{day.Value}”不存在。") { Marks = [proof.Mark(day)] });
         if (!CheckOrder(proof))
             return;
         if (proof.IsDecision)
@@ -38,7 +38,7 @@ internal static class DayCheck
                     "building-finished",
                     FindingGrade.Doubt,
                     "未批先建可能超过追责期限",
-                    $"项目建成到{BeijingTime.InChinese(found)}检查时已经超过{rule.LimitInChinese}。请查案卷：处罚的是不是建设行为，此后是否仍在建设，是否更早已被发现。"
+                    $"项目建成到{BeijingTime.InChinese(found)}检查时已经超过{rule.LimitInChinese}。请查阅案卷：处罚的是否为建设行为，此后是否仍在建设，是否更早已被发现。"
                 )
                 {
                     Marks = [proof.Mark(finished), .. proof.Marks(found)],
@@ -67,7 +67,7 @@ internal static class DayCheck
                     (first, then) == (notified, signed) ? FindingGrade.Grave : FindingGrade.Defect,
                     "日期先后颠倒",
                     $"{first.Name}的日期（{BeijingTime.InChinese(first.Day!.Value)}）晚于{then.Name}的日期（{BeijingTime.InChinese(then.Day!.Value)}）。"
-                        + "是笔误的应当补正，不是笔误的属于程序违法。"
+                        + "如系笔误，应当补正；否则属于程序违法。"
                 )
                 {
                     Marks = [.. proof.Marks(first.Day), .. proof.Marks(then.Day)],
@@ -75,7 +75,7 @@ internal static class DayCheck
                 }
             );
         if (wrong.Count > 0)
-            proof.AddUnchecked("各项期限", "日期先后颠倒，没有计算；请先在“读出的内容”里改正日期");
+            proof.AddUnchecked("各项期限", "日期先后颠倒，未计算；请先在“读出的内容”中改正日期");
         else if (pairs.Count > 0)
             proof.AddCompared("日期的先后");
         return wrong.Count == 0;
@@ -86,7 +86,7 @@ internal static class DayCheck
         var reading = proof.Reading;
         if (reading is not { ToldOn: { } notified, SignedOn: { } signed })
         {
-            proof.AddUnchecked(WindowCheckName, $"没有读到告知书送达或者作出决定的日期，请查送达回证，并{Proof.FillInHint[1..]}");
+            proof.AddUnchecked(WindowCheckName, $"未识别到告知书送达或作出决定的日期，请查送达回证，并{Proof.FillInHint[1..]}");
             return;
         }
         // Before the present 处罚办法 only the time to ask for a hearing was set by national law.
@@ -97,7 +97,7 @@ internal static class DayCheck
         if (key is null || proof.Book.Deadlines.Compute(new(key, notified)) is not DeadlineAnswer.Known(var deadline))
             proof.AddUnchecked(
                 WindowCheckName,
-                key is null ? "没有载入告知时的申辩期限，请对照告知书所写的期限" : $"没有载入{notified.Year}年前后的工作日历，请管理员载入后重新核查"
+                key is null ? "未载入告知时的申辩期限，请对照告知书所写的期限" : $"未载入{notified.Year}年前后的工作日历，请管理员载入后重新核查"
             );
         else if (signed > deadline.End || reading.Answer == AnswerToNotice.Waived)
             proof.AddCompared(signed > deadline.End ? WindowCheckName : "期满前作出决定，文中写有当事人放弃");
@@ -111,7 +111,7 @@ internal static class DayCheck
                     "window-open",
                     silent && !deadline.Provisional ? FindingGrade.Grave : FindingGrade.Doubt,
                     "申辩期未满即作出决定",
-                    silent ? $"{deadlineText}，文中未写当事人明确放弃。" : $"{deadlineText}。当事人已经申辩，请查案卷中是否放弃了其余的期限和听证。"
+                    silent ? $"{deadlineText}，文中未写当事人明确放弃。" : $"{deadlineText}。当事人已经申辩，请查阅案卷中是否放弃了其余的期限和听证。"
                 )
                 {
                     Marks = proof.Marks(nameof(PaperReading.ToldOn), nameof(PaperReading.SignedOn)),
@@ -145,16 +145,16 @@ internal static class DayCheck
     private static void CheckTimeToDecide(Proof proof)
     {
         if (proof.Reading is not { FiledOn: { } filed, SignedOn: { } signed })
-            proof.AddUnchecked(DurationCheckName, $"没有读到立案或者作出决定的日期，请查立案审批表，并{Proof.FillInHint[1..]}");
+            proof.AddUnchecked(DurationCheckName, $"未识别到立案或作出决定的日期，请查立案审批表，并{Proof.FillInHint[1..]}");
         else if (!proof.UnderPresentProcedure)
-            proof.AddUnchecked(DurationCheckName, "没有载入当时的办案期限，请对照当时的规定");
+            proof.AddUnchecked(DurationCheckName, "未载入当时的办案期限，请对照当时的规定");
         else if (LastDay(proof, "decision", filed) is var (rule, end) && signed > end)
             proof.Add(
                 new(
                     "decided-late",
                     FindingGrade.Doubt,
                     $"立案到决定{signed.DayNumber - filed.DayNumber}天",
-                    $"法定期限是{rule.LimitInChinese}，经批准最长{rule.LongestInChinese}。有延期审批或者不计入期限的时间，才不算超期。"
+                    $"法定期限是{rule.LimitInChinese}，经批准最长{rule.LongestInChinese}。有延期审批或不计入期限的时间，才不算超期。"
                 )
                 {
                     Marks = proof.Marks(nameof(PaperReading.FiledOn)),
@@ -170,7 +170,7 @@ internal static class DayCheck
         var reading = proof.Reading;
         if ((charge.ActOn ?? reading.FoundOn) is not { } act)
         {
-            proof.AddUnchecked(LimitationCheckName, $"没有读到行为终了的日期，{Proof.FillInHint}");
+            proof.AddUnchecked(LimitationCheckName, $"未识别到行为终了的日期，{Proof.FillInHint}");
             return;
         }
         var found = reading.FoundOn ?? reading.FiledOn ?? reading.ToldOn ?? proof.Day;
@@ -180,14 +180,14 @@ internal static class DayCheck
             if (charge.ActOn is not null)
                 proof.AddCompared(LimitationCheckName);
             else
-                proof.AddUnchecked(LimitationCheckName, "文中只有检查的日期，按检查时行为仍在继续处理；行为早已终了的，请补上终了的日期");
+                proof.AddUnchecked(LimitationCheckName, "文中只有检查的日期，按检查时行为仍在继续处理；如行为早已终了，请补上终了的日期");
             return;
         }
         var (longer, latest) = LastDay(proof, Limitation.KeyFor(proof.Catalogue, act, harmsLifeOrHealth: true, pollutes: true), act);
         var certain = reading.FoundOn is not null && !charge.ActInferred && found > latest;
         var caveat = certain
             ? ""
-            : $"请查案卷：行为是否持续到更晚，是否更早已被发现{(found > latest ? "" : $"，是否因危害后果适用{longer.LimitInChinese}的期限")}。";
+            : $"请查阅案卷：行为是否持续到更晚，是否更早已被发现{(found > latest ? "" : $"，是否因危害后果适用{longer.LimitInChinese}的期限")}。";
         proof.Add(
             new(
                 "time-barred",

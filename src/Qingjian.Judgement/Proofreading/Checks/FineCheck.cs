@@ -27,7 +27,7 @@ internal static partial class FineCheck
         else if (reading.Fine is { } fine)
             CheckRange(proof, fine, charges, several: charges.SelectMany(charge => charge.Duty).DistinctBy(place => (place.Law, place.Article)).Count() > 1);
         else if (reading.Others.Count == 0)
-            proof.AddUnchecked(Point, $"没有读到罚款数额，{Proof.FillInHint}");
+            proof.AddUnchecked(Point, $"未读取到罚款数额，{Proof.FillInHint}");
     }
 
     /// <summary>The kinds that the party may be. A name does not tell a company from its branch for certain.</summary>
@@ -110,11 +110,11 @@ internal static partial class FineCheck
                     "fine-aggravated",
                     FindingGrade.Doubt,
                     "罚款按加重的一档确定",
-                    $"{Proof.FormatYuan(fine)}只在“{harder.Tier.Tier.When}”时才可以适用（{harder.Terms.InWords()}），文中没有认定这一情形。"
+                    $"{Proof.FormatYuan(fine)}只在“{harder.Tier.Tier.When}”时才可以适用（{harder.Terms.InWords()}），文中未认定这一情形。"
                 )
             );
         else if (ranges.Count == 0 || charges.Exists(charge => charge.Penalty.Count > 0 && charge.Meant.Count == 0))
-            proof.AddUnchecked(Point, "案由库里没有与所引罚则对应的罚款幅度，请对照原文");
+            proof.AddUnchecked(Point, "案由库中没有与所引罚则对应的罚款幅度，请对照原文");
         else if (ranges.Find(each => each.Range is null) is { } counted)
             ReportMissingBase(proof, fine, counted, needsBase: ranges.TrueForAll(each => each.Range is null));
         else
@@ -124,10 +124,10 @@ internal static partial class FineCheck
     private static void ReportMissingBase(Proof proof, Money fine, AllowedFine allowed, bool needsBase)
     {
         var (terms, name) = (allowed.Terms.InWords(), allowed.Terms.BaseName());
-        proof.AddUnchecked(Point, $"罚款按{terms}计算；没有读到{name}，{Proof.FillInHint}");
+        proof.AddUnchecked(Point, $"罚款按{terms}计算；未读取到{name}，{Proof.FillInHint}");
         // Any other sum in the paper may be the base under another name.
         if (needsBase && !proof.Scan.BreaksOff && proof.Scan.Amounts.TrueForAll(each => each.Value.IsFine))
-            proof.Add(BuildFinding(proof, fine, allowed, "lacks-base", FindingGrade.Defect, $"没有写明{name}", $"罚款按{terms}计算，文中应当认定{name}。"));
+            proof.Add(BuildFinding(proof, fine, allowed, "lacks-base", FindingGrade.Defect, $"未写明{name}", $"罚款按{terms}计算，文中应当认定{name}。"));
     }
 
     private static void ReportOutsideRange(Proof proof, Money fine, List<ChargeInLaw> charges, List<AllowedFine> ranges, bool several)
@@ -147,7 +147,7 @@ internal static partial class FineCheck
                     "fine-mitigated",
                     FindingGrade.Doubt,
                     "减轻到法定下限以下",
-                    $"{terms}，文中减轻为{Proof.FormatYuan(fine)}。请查案卷中有无法定的减轻情节和相应的审批。",
+                    $"{terms}，文中减轻为{Proof.FormatYuan(fine)}。请查阅案卷中有无法定的减轻情节和相应的审批。",
                     $"{Proof.PenaltyLaw}第32条"
                 )
             );

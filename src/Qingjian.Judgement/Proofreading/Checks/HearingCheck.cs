@@ -16,7 +16,7 @@ internal static class HearingCheck
         );
         if (proof.IsDecision && statementSentence is null && reading.ToldOn is null && !proof.Text.Has("告知"))
             proof.AddMissing(
-                new("notice-untold", FindingGrade.Doubt, "没有写事先告知的情况", "请查案卷中有无事先告知书和送达回证；没有告知的，不得作出处罚决定。")
+                new("notice-untold", FindingGrade.Doubt, "没有写事先告知的情况", "请查阅案卷中有无事先告知书和送达回证；未告知的，不得作出处罚决定。")
                 {
                     Quotes = [proof.Quote($"{Proof.PenaltyLaw}第62条")],
                 },
@@ -28,7 +28,7 @@ internal static class HearingCheck
                 new(
                     "statement-untold",
                     FindingGrade.Grave,
-                    "没有告知陈述、申辩的权利",
+                    "未告知陈述、申辩的权利",
                     $"应写明收到告知书后{proof.Limits["statement"].LimitInChinese}内可以陈述、申辩。"
                 )
                 {
@@ -73,7 +73,7 @@ internal static class HearingCheck
         }
         if (proof.Book.HearingOn(proof.Division, proof.Day) is not { } area)
         {
-            proof.AddUnchecked(Point, "没有载入作出文书时的听证门槛，请对照当时的规定");
+            proof.AddUnchecked(Point, "未载入作出文书时的听证门槛，请对照当时的规定");
             return;
         }
         var inclusive = area.IncludesFigure(proof.Book, proof.Day);
@@ -102,15 +102,15 @@ internal static class HearingCheck
             { NamedKinds: [_, ..] kinds } => $"{string.Join('、', kinds)}属于应当告知听证权利的处罚",
             { LargeFine: true } => $"{counted}罚款{Proof.FormatYuan(reading.Fine ?? parts.Max())}，达到{Proof.FormatYuan(threshold)}的听证门槛",
             { LargeConfiscation: true } => $"{counted}没收违法所得{Proof.FormatYuan(reading.Confiscated!.Value)}，达到{Proof.FormatYuan(threshold)}的听证门槛",
-            _ => $"{string.Join('、', grounds.Kinds)}达到{Proof.FormatYuan(threshold)}或者属于其他较重的处罚的，应当告知听证权利",
+            _ => $"{string.Join('、', grounds.Kinds)}达到{Proof.FormatYuan(threshold)}或属于其他较重的处罚的，应当告知听证权利",
         };
         var finding = new PaperFinding(
             "hearing-untold",
             !certain ? FindingGrade.Doubt
                 : proof.IsDecision && !recited ? FindingGrade.Defect
                 : FindingGrade.Grave,
-            proof.IsDecision ? "没有写告知听证权利的情况" : "没有告知听证权利",
-            $"{why}，文中没有提到听证。{(certain ? "" : "请按本地的规定核对。")}"
+            proof.IsDecision ? "没有写告知听证权利的情况" : "未告知听证权利",
+            $"{why}，文中未提到听证。{(certain ? "" : "请按本地的规定核对。")}"
         )
         {
             Marks = proof.Marks(nameof(PaperReading.Fine), nameof(PaperReading.Confiscated)),

@@ -49,7 +49,7 @@ internal static partial class LawInForceCheck
             else
             {
                 if (charge.ActOn is null && repeal?.From <= proof.Day)
-                    proof.AddUnchecked(Point, $"《{law.Key}》已经废止，只适用于此前的行为；没有读到行为的日期，{Proof.FillInHint}");
+                    proof.AddUnchecked(Point, $"《{law.Key}》已经废止，只适用于此前的行为；未识别到行为的日期，{Proof.FillInHint}");
                 known &= repeal is not null || first is not null || charge.OfLaws.Exists(each => each.Penalty[0].Law == law.Key);
                 continue;
             }
@@ -78,7 +78,7 @@ internal static partial class LawInForceCheck
             .ToList();
         var successors = later.FindAll(next => rows.Exists(row => row.Code == next.Code)) is [_, ..] same ? same : later;
         var pairs = successors.Select(next => CitationMatching.ParsePlaces($"{next.LawArticle}；{next.PenaltyArticle}").InChinese()).Distinct().ToList();
-        return pairs.Count is > 0 and <= 3 ? $"应引{string.Join("，或者", pairs)}。" : "请在“法规与裁量”里按案由查现行的条款。";
+        return pairs.Count is > 0 and <= 3 ? $"应引{string.Join("，或", pairs)}。" : "请在“法规与裁量”中按案由查现行的条款。";
     }
 
     private static string KeepOnlyTitle(string law, string list) =>

@@ -11,7 +11,7 @@ internal static class OldAndNewCheck
     {
         if (charge.ActOn is not { } act)
         {
-            proof.AddUnchecked(Point, $"没有读到行为或者检查的日期，{Proof.FillInHint}");
+            proof.AddUnchecked(Point, $"未识别到行为或检查的日期，{Proof.FillInHint}");
             return;
         }
         if (charge.Meant.TrueForAll(each => each.Row.ValidTo < act))
@@ -63,13 +63,13 @@ internal static class OldAndNewCheck
                 proof,
                 charge,
                 FindingGrade.Grave,
-                outcome.Applies == LawApplied.Neither ? "新旧法律中有一部不处罚这一行为"
+                outcome.Applies == LawApplied.Neither ? "新旧法律中有一部不处罚该行为"
                     : old ? "应当适用较轻的新法"
                     : "应当适用行为时的法律",
                 says
             );
         else
-            Add(proof, charge, FindingGrade.Doubt, "新旧法律的选择须再核对", $"{says}请查案卷中行为终了的日期和比较新旧法的理由。");
+            Add(proof, charge, FindingGrade.Doubt, "新旧法律的选择须再核对", $"{says}请查阅案卷中行为终了的日期和比较新旧法的理由。");
     }
 
     // A paper that compares the laws itself has weighed the facts under both, which cannot be repeated from its text unless the ranges are the same.

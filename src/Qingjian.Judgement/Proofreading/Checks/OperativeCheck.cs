@@ -15,7 +15,7 @@ internal static partial class OperativeCheck
     {
         if (proof.IsDecision && Suspicion.Match(proof.Text.Plain) is { Success: true } suspicion)
             proof.Add(
-                new("only-suspected", FindingGrade.Defect, "决定书只写“涉嫌”", "处罚决定应当认定违法事实。已经查清的，请删去“涉嫌”；没有查清的，不得处罚。")
+                new("only-suspected", FindingGrade.Defect, "决定书只写“涉嫌”", "处罚决定应当认定违法事实。如已经查清，请删去“涉嫌”；未查清的，不得处罚。")
                 {
                     Marks = [proof.Mark(new TextMatch<string>(suspicion.Value, suspicion.Index, suspicion.Index + suspicion.Length))],
                     Quotes = [proof.Quote($"{Proof.PenaltyLaw}第40条")],
@@ -37,7 +37,7 @@ internal static partial class OperativeCheck
                 "confiscation-missing",
                 FindingGrade.Doubt,
                 $"没有{kinds}",
-                $"所引罚则规定应当{kinds}，文中没有提到。请查案卷中是否查明；查明没有的，应当写明。"
+                $"所引罚则规定应当{kinds}，文中未提到。请查阅案卷中是否查明；查明没有的，应当写明。"
             )
             {
                 Quotes = [proof.Quote(charge.Meant[0].Penalty[0], "没收", ArticleCheck.WordingDayOf(proof, charge, charge.Meant[0].Penalty[0]))],

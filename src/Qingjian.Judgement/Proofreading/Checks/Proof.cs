@@ -9,7 +9,7 @@ internal sealed class Proof(PaperScan scan, PaperReading reading, Rulebook book,
 {
     public const string PenaltyLaw = "行政处罚法";
     public const string PenaltyRules = "生态环境行政处罚办法";
-    public const string FillInHint = "请在“读出的内容”里补上";
+    public const string FillInHint = "请在“读出的内容”中补上";
     private const int LongestSentence = 70;
 
     private readonly List<PaperFinding> findings = [];

@@ -34,7 +34,7 @@ internal static partial class RemedyCheck
         if (reading.Fine is null)
             return;
         if (reading.PayWithin is null && proof.Scan.Days.NamesDayToPay(proof.Scan.Operative.Start))
-            proof.AddUnchecked("缴纳罚款的期限", $"文中写的是日期，请按送达回证核对是否给足了{proof.Limits["pay_fine"].LimitInChinese}");
+            proof.AddUnchecked("缴纳罚款的期限", $"文中写的是日期，请按送达回证核对是否已给足{proof.Limits["pay_fine"].LimitInChinese}");
         else
             CheckPeriod(proof, "pay_fine", reading.PayWithin, nameof(PaperReading.PayWithin), $"{Proof.PenaltyLaw}第59条第1款第4项", proof.Scan.Operative.End);
         CheckLateFee(proof);
@@ -46,7 +46,7 @@ internal static partial class RemedyCheck
         var way = key == "pay_fine" ? "方式" : "途径";
         if (ToldPeriod.Read(periodText) is not { } period)
             proof.AddMissing(
-                new($"lacks-{code}", FindingGrade.Defect, $"没有写明{rule.Name}的期限", $"应写明{rule.Name}的{way}和{rule.LimitOnPaper}的期限。")
+                new($"lacks-{code}", FindingGrade.Defect, $"未写明{rule.Name}的期限", $"应写明{rule.Name}的{way}和{rule.LimitOnPaper}的期限。")
                 {
                     Quotes = [proof.Quote(article)],
                 },
@@ -70,7 +70,7 @@ internal static partial class RemedyCheck
         var reading = proof.Reading;
         if (reading is { ReviewBody: null, ReviewWithin: not null })
             proof.AddMissing(
-                new("lacks-review-body", FindingGrade.Defect, "没有写明复议机关", "应写明向哪个机关申请行政复议。") { Quotes = [proof.Quote(RemediesArticle)] },
+                new("lacks-review-body", FindingGrade.Defect, "未写明复议机关", "应写明行政复议机关。") { Quotes = [proof.Quote(RemediesArticle)] },
                 at,
                 "复议机关"
             );
@@ -118,7 +118,7 @@ internal static partial class RemedyCheck
             proof.AddCompared("加处罚款的依据");
         else
             proof.Add(
-                new("late-fee-article", FindingGrade.Defect, "加处罚款的条号引错", $"文中引的是{cited.InChinese()}，应引{right.InChinese()}。")
+                new("late-fee-article", FindingGrade.Defect, "加处罚款的条号引错", $"文中引用的是{cited.InChinese()}，应引{right.InChinese()}。")
                 {
                     Marks = proof.Marks(cited),
                     Quotes = [proof.Quote(rule)],

@@ -71,11 +71,11 @@ internal static partial class PaperHead
         {
             var what = title.Groups["what"].Value;
             if (what[0] is not ('处' or '听') && !what.Contains("处罚", StringComparison.Ordinal) || what[0] is '不' or '当')
-                return Refusal.Of("paper-kind", $"这是《{title.Value}》。现在只能核查普通程序的行政处罚决定书和事先（听证）告知书。");
+                return Refusal.Of("paper-kind", $"这是《{title.Value}》。目前仅支持核查普通程序的行政处罚决定书和事先（听证）告知书。");
             return title.Groups["kind"].Value == "告知书" ? CheckedKind.Notice : CheckedKind.Decision;
         }
         if (!(text.Has("处罚") || text.Has("罚款")) || !(text.Has("违反") || text.Has("违法")))
-            return Refusal.Of("paper-kind", "文中没有违法事实和处罚的内容，不像是行政处罚决定书或者事先告知书。请核对是不是选错了文件。");
+            return Refusal.Of("paper-kind", "文中没有违法事实和处罚的内容，可能不是行政处罚决定书或事先告知书。请核对是否选错文件。");
         return text.Has("本告知书") ? CheckedKind.Notice : CheckedKind.Decision;
     }
 

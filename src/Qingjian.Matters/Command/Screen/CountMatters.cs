@@ -28,14 +28,14 @@ internal static class CountMatters
                 new(
                     "检查任务",
                     "件",
-                    "本月发起的任务，各种来源的都计",
+                    "本月发起的任务，包含各类来源",
                     $"/tasks?{month.ToQueryString(null)}",
                     await Tally.Count(db.Tasks.Where(t => t.InitiatedAt >= from), ct)
                 ),
                 new("超期", "件", "现在所处环节的期限已过的任务", "/tasks?late=true", await Tally.Count(db.Tasks.Where(t => t.StepDue < now), ct)),
-                new("待答复投诉", "件", "已受理、还没有答复的信访举报", "/complaints?state=accepted", await CountComplaints(ComplaintState.Accepted)),
-                new("待受理", "件", "已收到、还没有决定是否受理的信访举报", "/complaints?state=received", await CountComplaints(ComplaintState.Received)),
-                new("在外执法", "组", "正在现场或者今天前往的任务，一项任务计一组", "/tasks?out=true", await Tally.Count(crewsOut, ct)),
+                new("待答复投诉", "件", "已受理、尚未答复的信访举报", "/complaints?state=accepted", await CountComplaints(ComplaintState.Accepted)),
+                new("待受理", "件", "已收到、尚未决定是否受理的信访举报", "/complaints?state=received", await CountComplaints(ComplaintState.Received)),
+                new("在外执法", "组", "正在现场或今天前往的任务，一项任务计一组", "/tasks?out=true", await Tally.Count(crewsOut, ct)),
                 new(
                     "在现场",
                     "组",

@@ -77,7 +77,7 @@ internal sealed record Pressing(
             EnterpriseId = worst.EnterpriseId,
             OutletId = worst.OutletId,
             Sendable = worst.EnterpriseId is not null,
-            Facts = $"值守警情：{worst.Title}。{worst.Sentence}",
+            Facts = $"值守报警：{worst.Title}。{worst.Sentence}",
         };
     }
 
@@ -86,9 +86,9 @@ internal sealed record Pressing(
         var (late, crew) = (task.StepDue < now, string.Join("、", task.Crew.Select(member => member.Name)));
         var (attention, word) = task.State switch
         {
-            TaskState.Initiated or TaskState.Triaged or TaskState.Returned => (Attention.Nobody, "没派人"),
-            TaskState.Dispatched => late ? (Attention.Nobody, "没人接") : (Attention.Coming, $"已派{crew}"),
-            TaskState.Accepted or TaskState.Rework => late ? (Attention.Nobody, "没到现场") : (Attention.Coming, $"{crew}已接受"),
+            TaskState.Initiated or TaskState.Triaged or TaskState.Returned => (Attention.Nobody, "未派发"),
+            TaskState.Dispatched => late ? (Attention.Nobody, "无人接受") : (Attention.Coming, $"已派{crew}"),
+            TaskState.Accepted or TaskState.Rework => late ? (Attention.Nobody, "未到现场") : (Attention.Coming, $"{crew}已接受"),
             TaskState.OnSite => (Attention.There, "执法人员在现场"),
             _ => (Attention.There, "已检查"),
         };
@@ -130,7 +130,7 @@ internal sealed record Pressing(
             emergency.Division,
             $"{emergency.Level.InChinese()}突发环境事件",
             late ? Attention.Nobody : Attention.Coming,
-            late ? $"没完成{next!.Name}" : "正在响应",
+            late ? $"未完成{next!.Name}" : "正在响应",
             emergency.ReportedAt,
             EmergencyGravity,
             $"/emergencies/{emergency.Id}"
@@ -147,7 +147,7 @@ internal sealed record Pressing(
             overdue.Division,
             $"{overdue.Kind.InChinese()}投诉",
             Attention.Nobody,
-            overdue.State == ComplaintState.Received ? "没人受理" : "没有答复",
+            overdue.State == ComplaintState.Received ? "未受理" : "未答复",
             overdue.ReceivedAt,
             0,
             $"/complaints/{overdue.Id}"

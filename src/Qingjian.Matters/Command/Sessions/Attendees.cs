@@ -21,10 +21,10 @@ internal sealed class Attendees(MattersDb db, IOfficers officers, IPostHolders h
         var wanted = people.Where(id => id != session.ChairId).ToHashSet();
         var found = (await ListChoices(ct)).FindAll(each => wanted.Contains(each.PersonId));
         if (found.Count < wanted.Count || found.Count > MaxAttendees)
-            return Refusal.OfField("session-people", "people", $"请从名单里选择参加人员，最多{MaxAttendees}人。");
+            return Refusal.OfField("session-people", "people", $"请从名单中选择参加人员，最多{MaxAttendees}人。");
         session.Others = UserInput.Text(others) is { Length: > 0 } typed ? typed : null;
         if (found.Count == 0 && session.Others is null)
-            return Refusal.OfField("session-people", "people", "会商至少有两方，请选择参加人员，或者填写其他单位的人员。");
+            return Refusal.OfField("session-people", "people", "会商至少有两方，请选择参加人员，或填写其他单位的人员。");
         session.Attendees = found.ConvertAll(each => new Attendee(each.PersonId, each.Name, each.Unit));
         session.UpdateGuests();
         return null;
@@ -34,7 +34,7 @@ internal sealed class Attendees(MattersDb db, IOfficers officers, IPostHolders h
     public async Task<Outcome<Choice>> ValidateOwner(string personId, DateOnly dueOn, CancellationToken ct)
     {
         if (dueOn < db.Today)
-            return Refusal.OfField("resolution-due", "dueOn", "完成期限已经过去，请改正。");
+            return Refusal.OfField("resolution-due", "dueOn", "完成期限已过，请改正。");
         if ((await ListChoices(ct)).Find(each => each.PersonId == personId) is not { Post: not null } owner)
             return Refusal.OfField("resolution-owner", "ownerId", "负责人须是本单位能登录办理的人员，请另选一人。");
         return owner;

@@ -8,7 +8,7 @@ internal sealed class ConcludeSession(MattersDb db, Attendees attendees, ISource
 {
     public override async Task<Refusal?> Guard(JointSession entity, UnitOfWork work) =>
         entity.Remarks.Count == 0
-            ? Refusal.Of("session-empty", "还没有记录发言，请先记录。")
+            ? Refusal.Of("session-empty", "尚未记录发言，请先记录。")
             : await ConveneSession.CheckNotSealed(db, entity.AboutId, work.Cancellation);
 
     public override async Task<Refusal?> Execute(JointSession entity, EmptyRequest request, UnitOfWork work)

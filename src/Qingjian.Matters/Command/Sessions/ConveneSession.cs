@@ -10,11 +10,11 @@ internal static class ConveneSession
         [FormField<JointSession>] string Topic,
         [FormField("时间")] DateTimeOffset HeldAt,
         [FormField<JointSession>] string Place,
-        [FormField("参加人员", Optional = true, Hint = "主持人不用选。", Example = "输入姓名查找")] IReadOnlyList<string> People,
+        [FormField("参加人员", Optional = true, Hint = "主持人无需选。", Example = "输入姓名查找")] IReadOnlyList<string> People,
         [FormField<JointSession>(Optional = true)] string? Others = null,
         string? TaskId = null,
         string? EmergencyId = null,
-        [FormField("涉及企业", Optional = true, Hint = "选了企业，议定的现场检查可以直接成为任务。")] string? EnterpriseId = null
+        [FormField("涉及企业", Optional = true, Hint = "选择企业后，议定的现场检查可直接生成任务。")] string? EnterpriseId = null
     );
 
     internal sealed record Convened(string Id);
@@ -26,7 +26,7 @@ internal static class ConveneSession
     /// <summary>Refuses a session about a sealed task, because the whole bureau can read the record.</summary>
     public static async Task<Refusal?> CheckNotSealed(MattersDb db, string aboutId, CancellationToken ct) =>
         await db.CaseSeals.AnyAsync(seal => seal.ObjectId == aboutId, ct)
-            ? Refusal.Of("session-sealed", "这项任务属于保密的专案，会商记录全局可见，不能在这里记录；请记入专案。")
+            ? Refusal.Of("session-sealed", "该项任务属于保密的专案，会商记录全局可见，不能在此处记录；请记入专案。")
             : null;
 
     private static async Task<Outcome<Convened>> Handle(
@@ -39,10 +39,10 @@ internal static class ConveneSession
     )
     {
         if (request.HeldAt > db.Now)
-            return Refusal.OfField("session-time", "heldAt", "会商时间不能晚于现在。");
+            return Refusal.OfField("session-time", "heldAt", "会商时间不能晚于当前时间。");
         var about = await FindSubject(request, db, sources, ct);
         if (about is null && $"{request.TaskId}{request.EmergencyId}{request.EnterpriseId}".Length > 0)
-            return Refusal.Of("session-subject", "没有找到要会商的任务、事件或者企业，或不在您的管辖范围内。");
+            return Refusal.Of("session-subject", "未找到要会商的任务、事件或企业，或不在您的管辖范围内。");
         var id = NewId.Make();
         var session = new JointSession
         {

@@ -9,12 +9,12 @@ internal sealed class FinishResolution(MattersDb db) : EntityAction<Resolution, 
     public override async Task<Refusal?> Guard(Resolution entity, UnitOfWork work)
     {
         if (!work.Caller.Is(entity.OwnerId))
-            return Refusal.OfCaller("resolution-of-other", $"这一项由{entity.Owner}负责，由他报告完成。");
+            return Refusal.OfCaller("resolution-of-other", $"该项由{entity.Owner}负责，应由其报告完成。");
         // The visit may lie in another county than the owner's.
         return await db
             .Tasks.IgnoreQueryFilters()
             .AnyAsync(t => t.Id == entity.TaskId && t.FeedbackAt == null && t.State != TaskState.Dismissed, work.Cancellation)
-            ? Refusal.Of("resolution-unvisited", $"{entity.TaskNumber}还没有反馈，检查结束后再报告完成。")
+            ? Refusal.Of("resolution-unvisited", $"{entity.TaskNumber}尚未反馈，检查结束后再报告完成。")
             : null;
     }
 

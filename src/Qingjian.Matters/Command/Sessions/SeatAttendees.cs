@@ -4,7 +4,7 @@ internal sealed class SeatAttendees(Attendees attendees) : EntityAction<JointSes
 {
     internal sealed record Request(
         long Version,
-        [FormField("参加人员", Optional = true, Hint = "主持人不用选。", Example = "输入姓名查找")] IReadOnlyList<string> People,
+        [FormField("参加人员", Optional = true, Hint = "主持人无需选。", Example = "输入姓名查找")] IReadOnlyList<string> People,
         [FormField<JointSession>(Optional = true)] string? Others = null
     ) : IRequest;
 

@@ -10,7 +10,7 @@ internal sealed class StrikeLine : EntityAction<JointSession, StrikeLine.Request
         var text = entity.Remarks.FirstOrDefault(each => each.Id == request.LineId)?.Text
             ?? entity.Motions.FirstOrDefault(each => each.Id == request.LineId)?.Text;
         if (text is null)
-            return Task.FromResult<Refusal?>(Refusal.Of("session-line", "记录里没有这一条，请刷新后再看。"));
+            return Task.FromResult<Refusal?>(Refusal.Of("session-line", "未找到该条记录，请刷新后查看。"));
         entity.Remarks = [.. entity.Remarks.Where(each => each.Id != request.LineId)];
         entity.Motions = [.. entity.Motions.Where(each => each.Id != request.LineId)];
         entity.UpdateGuests();

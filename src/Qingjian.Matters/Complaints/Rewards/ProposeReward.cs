@@ -29,9 +29,9 @@ internal static class ProposeReward
             return Refusal.NotFound;
         var clue = complaint.ClueId is { } clueId ? await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == clueId, ct) : null;
         if (!complaint.Named)
-            return Refusal.Of("reward-unnamed", "有奖举报须实名：举报人没有留下姓名或者电话。");
+            return Refusal.Of("reward-unnamed", "有奖举报须实名：举报人未留下姓名或电话。");
         if (clue?.State is not (ClueState.Confirmed or ClueState.Filed or ClueState.Punished))
-            return Refusal.Of("reward-unproved", "还没有查实，查实后再提出奖励。");
+            return Refusal.Of("reward-unproved", "尚未查实，查实后再提出奖励。");
         var relatedClueIds = db
             .Clues.Where(each =>
                 each.Id == clue.Id
@@ -41,18 +41,18 @@ internal static class ProposeReward
             .Select(each => each.Id);
         var relatedComplaints = db.Set<Complaint>().Where(each => relatedClueIds.Contains(each.ClueId));
         if (await db.Set<Reward>().AnyAsync(each => each.State != RewardState.Refused && relatedComplaints.Any(one => one.Id == each.ComplaintId), ct))
-            return Refusal.Of("reward-once", "这件违法行为已经提出过奖励，同一行为只奖励一次。");
+            return Refusal.Of("reward-once", "该违法行为已经提出过奖励，同一行为只奖励一次。");
         if (await relatedComplaints.AnyAsync(each => each.ReceivedAt < complaint.ReceivedAt && each.Named, ct))
             return Refusal.Of("reward-first", "奖励最先举报的人：同一件事还有更早的实名举报。");
         var decision = clue.CaseId is { } caseId ? await decisions.Find(caseId, ct) : null;
         if (clue.CaseId is not null && decision is null)
-            return Refusal.Of("reward-undecided", "案件还没有作出处罚决定。奖励按罚款计算，等决定以后再提出。");
+            return Refusal.Of("reward-undecided", "案件尚未作出处罚决定。奖励按罚款计算，请在作出决定后提出。");
         var fine = decision?.Fine;
         var table = law.On(BeijingTime.DayOf(complaint.ReceivedAt));
         if (!LawPlaces.AppliesIn(complaint.Division)(table.Path))
             return Refusal.Of("reward-no-table", "举报当天本地没有施行中的奖励标准。请先到“系统管理 › 法规和规则 › 本地规则”导入举报奖励标准。");
         if (table.Body.Grades.All(each => each.Grade != request.Grade))
-            return Refusal.OfField("reward-no-grade", "grade", $"“{table.Title}”没有这个等级，请另选。");
+            return Refusal.OfField("reward-no-grade", "grade", $"“{table.Title}”中没有该等级，请另选。");
         var (amount, working) = table.Body.CalculateAmount(request.Grade, fine);
         var reward = new Reward
         {

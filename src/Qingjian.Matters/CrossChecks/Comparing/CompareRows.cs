@@ -230,7 +230,7 @@ internal sealed partial class CompareRows(CrossCheck check, CrossStore store, Co
             yield return ($"{step.Sql} s", ["TRUE"], FieldsWithAlias(step, "s"));
             yield break;
         }
-        var table = coverage.Tables.FindByName(source.Table) ?? throw new FormatException($"没有“{source.Table}”这张表。");
+        var table = coverage.Tables.FindByName(source.Table) ?? throw new FormatException($"没有“{source.Table}”表。");
         var (own, other) = source.ByOther ? ("other", "named") : ("named", "other");
         var parties = HasOtherParty(table) ? "CROSS JOIN cross_party p CROSS JOIN cross_party q" : "CROSS JOIN cross_party p";
         var conditions = $"r.table_key = '{table.Key}' AND p.id = r.{own}{(HasOtherParty(table) ? $" AND q.id = r.{other}" : "")}";

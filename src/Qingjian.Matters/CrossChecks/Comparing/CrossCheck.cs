@@ -2,10 +2,10 @@ namespace Qingjian.Matters.CrossChecks.Comparing;
 
 internal enum CrossShape
 {
-    [Label("另一张表里没有")]
+    [Label("另一张表中没有")]
     Missing,
 
-    [Label("合计对不上")]
+    [Label("合计不一致")]
     Sums,
 
     [Label("前后两条记录相冲突")]
@@ -14,7 +14,7 @@ internal enum CrossShape
     [Label("同一个值重复出现")]
     Repeats,
 
-    [Label("日期或者数值不合")]
+    [Label("日期或数值不符")]
     Period,
 
     [Label("与同类相差很大")]

@@ -67,7 +67,7 @@ internal static class FindHits
         // A figure beyond what the database can compute with.
         catch (DbException fault) when (fault.SqlState?.StartsWith("22", StringComparison.Ordinal) == true)
         {
-            return Refusal.Of("cross-rule", "有数值大得无法计算，请核对容差和导入的表格。");
+            return Refusal.Of("cross-rule", "部分数值过大，无法计算，请核对容差和导入的表格。");
         }
     }
 
@@ -137,5 +137,5 @@ internal static class FindHits
         }
     }
 
-    private static Refusal TooMany => Refusal.Of("cross-too-many", $"对不上的超过{MaxHits}家次或者{MaxRows}行，多半是容差过严或者表格不全，请核对后再比对。");
+    private static Refusal TooMany => Refusal.Of("cross-too-many", $"不一致的超过{MaxHits}家次或{MaxRows}行，可能是容差过严或表格不全，请核对后再比对。");
 }

@@ -29,11 +29,11 @@ internal sealed partial class Formula
     {
         var formula = new Formula(text, findField, coverage);
         var term = formula.ParseOr();
-        return formula.tokens.TryPeek(out var rest) ? throw new FormatException($"读不懂条件里的“{rest}”。") : term;
+        return formula.tokens.TryPeek(out var rest) ? throw new FormatException($"无法识别条件中的“{rest}”。") : term;
     }
 
     public static string Sql(Term term, CrossKind kind) =>
-        term.Fits(kind) ? term.Sql : throw new FormatException("文字、数字和条件不能相互比较或者计算，请核对所选的列。");
+        term.Fits(kind) ? term.Sql : throw new FormatException("文字、数字和条件不能相互比较或计算，请核对所选的列。");
 
     /// <summary>A text as a formula writes it. It must hold neither a backslash nor a control character.</summary>
     public static string Quote(string text) => $"'{text.Replace("'", "''", StringComparison.Ordinal)}'";
@@ -105,7 +105,7 @@ internal sealed partial class Formula
 
     private Term ParsePrimary()
     {
-        var token = tokens.TryDequeue(out var next) ? next : throw new FormatException("条件没有写完。");
+        var token = tokens.TryDequeue(out var next) ? next : throw new FormatException("条件不完整。");
         if (token == "(")
             return ExpectClosingBracket(ParseOr());
         if (token == "-")
@@ -115,7 +115,7 @@ internal sealed partial class Formula
         if (char.IsAsciiDigit(token[0]))
             return Term.Of(double.Parse(token, CultureInfo.InvariantCulture));
         if (TryTake("(") is null)
-            return findField(token) ?? throw new FormatException($"没有“{token}”这一列。");
+            return findField(token) ?? throw new FormatException($"没有“{token}”列。");
         List<Term> arguments = [ParseOr()];
         while (TryTake(",") is not null)
             arguments.Add(ParseOr());
@@ -148,7 +148,7 @@ internal sealed partial class Formula
                 NumberSql(from),
                 NumberSql(until)
             ),
-            _ => throw new FormatException($"没有“{name}”这种算法，或者它的参数不对。"),
+            _ => throw new FormatException($"没有“{name}”算法，或其参数不正确。"),
         };
 
     // Only digits with at most one point are a number, so that <0.01 or 未检出 stays empty.
@@ -162,13 +162,13 @@ internal sealed partial class Formula
     private static Term AnyOf(List<Term> arguments, Func<string, string> test) =>
         new($"COALESCE({string.Join(" OR ", arguments.Skip(1).Select(word => test(TextSql(word))))}, FALSE)", CrossKind.Truth);
 
-    private CrossTable TableOf(Term name) => coverage.Tables.FindByName(name.Sql.Trim('\'')) ?? throw new FormatException($"没有{name.Sql}这张表。");
+    private CrossTable TableOf(Term name) => coverage.Tables.FindByName(name.Sql.Trim('\'')) ?? throw new FormatException($"没有{name.Sql}表。");
 
     private static string NumberSql(Term term) => Sql(term, CrossKind.Number);
 
     private static string TextSql(Term term) => Sql(term, CrossKind.Text);
 
-    private Term ExpectClosingBracket(Term inner) => TryTake(")") is null ? throw new FormatException("条件里少了右括号。") : inner;
+    private Term ExpectClosingBracket(Term inner) => TryTake(")") is null ? throw new FormatException("条件中缺少右括号。") : inner;
 
     private string? TryTake(params ReadOnlySpan<string> wanted) => tokens.TryPeek(out var next) && wanted.Contains(next) ? tokens.Dequeue() : null;
 

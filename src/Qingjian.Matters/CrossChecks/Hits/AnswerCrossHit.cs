@@ -20,7 +20,7 @@ internal sealed class RaiseCrossHit(MattersDb db, CrossLaw law, HitRows rows, IS
             await rows.Load(entity, int.MaxValue, work.Cancellation)
         );
         if (proof.Gone > 0)
-            return Refusal.Of("cross-changed", "这条结果依据的表格刚被撤销，请等重新比对以后再办。");
+            return Refusal.Of("cross-changed", "该条结果依据的表格刚被撤销，请在重新比对后办理。");
         using var content = new MemoryStream(HitRows.ToWorkbook(entity, proof));
         if (
             !(await files.SaveEvidence(content, $"比对表-{entity.Title}.xlsx", entity.Division, sha256: null, work.Cancellation)).Try(
@@ -89,7 +89,7 @@ internal sealed class ReopenCrossHit(MattersDb db) : EntityAction<CrossHit, Reas
     public override async Task<Refusal?> Guard(CrossHit entity, UnitOfWork work) =>
         entity.State == CrossHitState.Raised
         && await db.Clues.IgnoreQueryFilters().AnyAsync(clue => clue.Id == entity.ClueId && !db.Withdrawals.Any(mark => mark.Id == clue.Id), work.Cancellation)
-            ? Refusal.Of("cross-clue", "已经转为线索。转错了的，请先在线索上撤回。")
+            ? Refusal.Of("cross-clue", "已经转为线索。如转入有误，请先在线索上撤回。")
             : null;
 
     public override Task<Refusal?> Execute(CrossHit entity, ReasonRequest request, UnitOfWork work)
@@ -104,7 +104,7 @@ internal sealed class IdentifyCrossParty(MattersDb db, ISources sources) : Entit
 {
     internal sealed record Request(
         long Version,
-        [FormField("企业", Optional = true, Hint = "以后导入的表也照此对应。先前对应错了的，留空即取消")] string? EnterpriseId = null
+        [FormField("企业", Optional = true, Hint = "以后导入的表也按此对应。如此前对应有误，留空即可取消")] string? EnterpriseId = null
     ) : IRequest;
 
     public override Task<bool> IsOffered(CrossHit entity, UnitOfWork work) => Task.FromResult(entity.Proof.Names.Count > 0);

@@ -30,7 +30,7 @@ internal sealed class CrossHit : IStateful<CrossHitState>
         .UserAction<RaiseCrossHit, RaiseCrossHit.Request>("raise", "转为线索", Permission.CheckOrders, From(Open).To(Raised))
         .UserAction<SettleCrossHit, ReasonRequest>("settle", "属正常", Permission.CheckOrders, From(Open).To(Usual))
         .UserAction<IdentifyCrossParty, IdentifyCrossParty.Request>("identify", "对应到企业", Permission.CheckOrders, From(Open, Usual, Lapsed))
-        .OneAtATime("每一家对应的企业不同，请逐家办理。")
+        .OneAtATime("各条结果对应的企业不同，请逐家办理。")
         .UserAction<ReopenCrossHit, ReasonRequest>("reopen", "重新核实", Permission.CheckOrders, From(Usual, Raised).To(Open))
         .SystemAction<RenewCrossHit, RenewCrossHit.As>("renew", "重新比对", From(Open, Usual, Raised, Lapsed).To(Open))
         .SystemAction<LapseCrossHit, EmptyRequest>("lapse", "撤回", From(Open).To(Lapsed));

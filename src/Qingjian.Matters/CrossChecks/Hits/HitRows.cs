@@ -28,7 +28,7 @@ internal sealed class HitRows(MattersDb db, CrossParties parties)
                 ["比对项目", $"{hit.CheckCode} {hit.Title}"],
                 ["结果", hit.Sentence],
                 ["规则", hit.RuleText],
-                ["说明", $"各行抄自导入的表格，至多{FindHits.MaxProofRows}行。数据不符只是线索，定案须向出具单位调取原件。"],
+                ["说明", $"各行取自导入的表格，至多{FindHits.MaxProofRows}行。数据不符只是线索，定案须向出具单位调取原件。"],
             ];
             book.Add(new("比对结果", [12, 120]), about.Select(Cells));
             foreach (var sheet in proof.Sheets)

@@ -13,7 +13,7 @@ internal enum CrossRunState
     [Label("正在比对", Tone.Blue)]
     Running,
 
-    [Label("没有比对成", Tone.Bad)]
+    [Label("比对失败", Tone.Bad)]
     Failed,
 
     [Label("数据过旧，暂停", Tone.Near)]

@@ -127,7 +127,7 @@ internal sealed class ReadCrossHits(
             where tableBatches.Count > 0
             let leftOutRows = tableBatches.DistinctBy(batch => batch.ImportId).Sum(batch => batch.LeftOut)
             select $"{table.Name}：{string.Join('、', tableBatches.Select(batch => divisions.NameOf(batch.Area)).Distinct())}，{tableBatches.Min(batch => batch.From):O}至{tableBatches.Max(batch => batch.Until):O}"
-                + (leftOutRows > 0 ? $"，有{leftOutRows}行没有导入" : "");
+                + (leftOutRows > 0 ? $"，有{leftOutRows}行未导入" : "");
         var nearest = new List<NearestNames>();
         var lacking = (check?.Tables ?? []).Where(some => some.All(name => read.Sheets.All(sheet => sheet.Name != coverage.Tables.FindByName(name)?.Name)));
         foreach (var table in lacking.SelectMany(some => some).Select(coverage.Tables.FindByName).OfType<CrossTable>())

@@ -91,7 +91,7 @@ internal static class ChangeChecks
         var all = await law.LoadInForce(db, ct);
         var (known, own) = (all.Find(each => each.Check.Id == request.Code), all.Count(each => each.Shipped is null));
         if (known is null && (request.Code is not null || request.Own is null))
-            return Refusal.Of("cross-unknown", "没有这项比对，请刷新后重新选择。");
+            return Refusal.Of("cross-unknown", "未找到该比对，请刷新后重新选择。");
         if (known?.Shipped?.Body is { } shipped)
             return request.Tolerances?.Any(each => each.Value is < 0 or > 100_000_000 || shipped.Tolerances.All(one => one.Name != each.Key)) == true
                 ? Refusal.OfField("cross-tolerance", "tolerances", "容差请填写0到1亿之间的数。")

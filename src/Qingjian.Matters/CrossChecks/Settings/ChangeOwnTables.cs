@@ -12,7 +12,7 @@ internal static partial class ChangeOwnTables
     internal sealed record Request(
         [FormField("表的名称", MaxLength = 20)] string Name,
         IReadOnlyList<CrossOwnColumn> Columns,
-        [FormField("多少天后算过旧", Min = 1, Max = 3650)] int FreshDays = 450,
+        [FormField("数据有效天数", Min = 1, Max = 3650)] int FreshDays = 450,
         long Version = 0
     ) : IRequest;
 
@@ -69,7 +69,7 @@ internal static partial class ChangeOwnTables
     private static async Task<Outcome<Saved>> Add([Validated] Request request, MattersDb db, CancellationToken ct)
     {
         if (await CrossOwnTable.Query(db).CountAsync(each => each.Area == db.Caller.Division, ct) >= MaxTables)
-            return Refusal.Of("cross-too-many", $"本局自建的表最多{MaxTables}张，请先删除不用的。");
+            return Refusal.Of("cross-too-many", $"本局自建的表最多{MaxTables}张，请先删除不再使用的。");
         var own = new CrossOwnTable { Id = NewId.Make(), Area = db.Caller.Division };
         if (await Apply(request, own, keptColumns: 0, db, ct) is { } why)
             return why;
@@ -102,7 +102,7 @@ internal static partial class ChangeOwnTables
         if (!(await FindChangeable(id, request.Version, db, ct)).Try(out var own, out var why))
             return why;
         if (ListReaders(own, await law.LoadInForce(db, ct)) is [var title, ..])
-            return Refusal.Of("cross-table-used", $"比对“{title}”要用这张表，请先修改那项比对。");
+            return Refusal.Of("cross-table-used", $"比对“{title}”正在使用该表，请先修改该项比对。");
         var key = own.ToTable().Key;
         await db.BeginTransaction(ct);
         var batches = db.Set<CrossBatch>().Where(batch => batch.TableKey == key);
@@ -121,16 +121,16 @@ internal static partial class ChangeOwnTables
     private static async Task<Outcome<CrossOwnTable>> FindChangeable(string id, long version, MattersDb db, CancellationToken ct) =>
         await db.FindAsync<CrossOwnTable>([id], ct) is not { } own || !own.ToTable().IsSeenIn(db.Caller.Division) ? Refusal.NotFound
         : !own.Area.StartsWith(db.Caller.Division, StringComparison.Ordinal) ? Refusal.OfCaller("cross-shared", "这是上级自建的表，请上级修改。")
-        : own.Version != version ? Refusal.Of("cross-table-changed", "这张表刚被别人改过，请刷新后再改。").WithStatus(409)
+        : own.Version != version ? Refusal.Of("cross-table-changed", "该表刚被他人修改，请刷新后重试。").WithStatus(409)
         : own;
 
     private static async Task<Refusal?> Apply(Request request, CrossOwnTable own, int keptColumns, MattersDb db, CancellationToken ct)
     {
         var name = UserInput.Line(request.Name);
         if (!PlainName().IsMatch(name))
-            return Refusal.OfField("cross-table-name", "name", "名称请用汉字或者字母开头，只含汉字、字母和数字。");
+            return Refusal.OfField("cross-table-name", "name", "名称请用汉字或字母开头，只含汉字、字母和数字。");
         if ((await CrossTables.Load(db, ct)).FindByName(name) is { } namesake && namesake.Key != own.ToTable().Key)
-            return Refusal.OfField("cross-table-name", "name", "系统里已经有这个名称的表，请换一个，比如在前面加上地名。");
+            return Refusal.OfField("cross-table-name", "name", "系统中已经有该名称的表，请更换名称，例如在前面加上地名。");
         if (request.Columns is null || request.Columns.Any(column => column?.Heading is null || !Enum.IsDefined(column.Role)))
             return Refusal.OfField("cross-table-columns", "columns", "请为每一列选择用途。");
         List<CrossOwnColumn> columns =
@@ -145,7 +145,7 @@ internal static partial class ChangeOwnTables
             ? Refusal.OfField(
                 "cross-table-columns",
                 "columns",
-                $"一张表最多读{CrossRow.MaxTexts}列文字和编号、{CrossRow.MaxNumbers}列数值和时间。请把比对用不到的列改为“不读取”。"
+                $"一张表最多读{CrossRow.MaxTexts}列文字和编号、{CrossRow.MaxNumbers}列数值和时间。请将比对不需要的列改为“不读取”。"
             )
             : null;
     }
@@ -153,19 +153,19 @@ internal static partial class ChangeOwnTables
     private static string? DescribeFault(List<CrossOwnColumn> columns, List<CrossOwnColumn> kept)
     {
         if (columns.Count > SheetReader.MaxColumns || columns.Exists(column => column.Heading.Length is 0 or > CrossOwnTable.MaxHeadingLength))
-            return $"每一列都要有列名，不超过{CrossOwnTable.MaxHeadingLength}个字。";
+            return $"每一列均须有列名，不超过{CrossOwnTable.MaxHeadingLength}个字。";
         if (columns.DistinctBy(column => UserInput.NameKey(column.Heading)).Count() < columns.Count)
             return "有两列的列名相同，请只读取其中一列。";
         if (Count(CrossRole.Party) == 0)
-            return "请选一列作为当事人，即这一行说的是哪家单位。";
+            return "请选择一列作为当事人，即每行数据所属的单位。";
         if (ProposeTable.SingleRoles.Where(role => Count(role) > 1).Select(role => role.InChinese()).FirstOrDefault() is { } repeated)
             return $"只能有一列用作“{repeated}”。";
         if (Count(CrossRole.Longitude) != Count(CrossRole.Latitude))
-            return "经度和纬度要各选一列。";
+            return "经度和纬度须各选一列。";
         if (!columns.Take(kept.Count).SequenceEqual(kept))
-            return "这张表已经有导入的行或者用它的比对，原有的列不能再改。请先撤销导入，或者另建一张表。";
+            return "该表已经有导入的行或已被比对使用，原有的列不能再改。请先撤销导入，或另建一张表。";
         return kept.Count > 0 && columns.Skip(kept.Count).Any(column => column.Identifies || column.Role == CrossRole.OtherParty)
-            ? "后加的列不能用来区分记录，也不能是对方单位。请先撤销导入，或者另建一张表。"
+            ? "后加的列不能用来区分记录，也不能是对方单位。请先撤销导入，或另建一张表。"
             : null;
 
         int Count(CrossRole role) => columns.Count(column => column.Role == role);

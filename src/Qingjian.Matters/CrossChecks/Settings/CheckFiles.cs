@@ -62,7 +62,7 @@ internal static class CheckFiles
                 missing.Select(field => $"{field.Label}（{field.Kind.InChinese()}{(field.Unit.Length > 0 ? "，" : "")}{field.Unit}）")
             );
             if (table is null)
-                lacks.Add($"本局没有“{wanted.Name}”这张表。请在“导入表格”中按该名称新建，或在规则中改选本局的表。对方的表有以下各列：{listed}。");
+                lacks.Add($"本局没有“{wanted.Name}”表。请在“导入表格”中按该名称新建，或在规则中改选本局的表。对方的表有以下各列：{listed}。");
             else if (missing.Count > 0)
                 lacks.Add($"本局的“{wanted.Name}”缺少以下列，或其类型、计量单位与对方不同：{listed}。规则用到这些列时，请改选列并核对数值。");
         }

@@ -141,7 +141,7 @@ internal sealed class CompilePlan
     {
         var (value, name, label) = (formulas.Calculate(step.Value), columns.CreateName(), UserInput.Line(step.Name));
         if (label.Length is 0 or > 20)
-            throw new FormatException("请为新列起一个不超过20字的名称。");
+            throw new FormatException("请填写新列的名称，不超过20字。");
         current = Add(From(current) with { Set = new Formulas { [name] = value.Formula } });
         columns.AddComputed(step.Id, value with { Formula = name, Label = label });
         ruleWords.Add($"{label}为{value.Label}");
@@ -246,11 +246,11 @@ internal sealed class CompilePlan
     private void AddEarlier(PlanStep step, PlanColumns.Side own)
     {
         KeepEachRowOnce();
-        var order = columns.Read(step.Order ?? throw new FormatException("请选择排先后所用的时间。"));
+        var order = columns.Read(step.Order ?? throw new FormatException("请选择排序所用的时间。"));
         if (order.Kind is not (PlanKind.Day or PlanKind.Number or PlanKind.Month))
-            throw new FormatException($"“{order.Label}”是{order.Kind.InChinese()}，不能用来排先后。");
+            throw new FormatException($"“{order.Label}”是{order.Kind.InChinese()}，不能用来排序。");
         if (step.Joins.Count == 0)
-            throw new FormatException("请选择前后两条记录哪几列相同。");
+            throw new FormatException("请选择前后两条记录中须相同的列。");
         var (keys, _) = AddKeys(step, other: null);
         current = Require(current, $"非 为空({order.Formula})", $"“{order.Label}”未填写");
         var earlier = columns.AddSide(step.Id, own with { Carried = [], Prefix = "上一条的" });
@@ -308,7 +308,7 @@ internal sealed class CompilePlan
     {
         var table = UseTable(step.With);
         if (needsKeys && step.Joins.Count == 0)
-            throw new FormatException($"请选择与“{table.Name}”按哪几列对应。");
+            throw new FormatException($"请选择与“{table.Name}”对应的列。");
         var side = columns.AddSide(step.Id, new(table.Name, PlanField.ListOf(table), [], carried));
         // A name that the plan's own table has too is told apart by its table.
         var taken = PlanField.ListOf(usedTables[0]).Select(field => field.Label).ToHashSet();

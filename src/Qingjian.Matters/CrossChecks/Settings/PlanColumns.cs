@@ -33,7 +33,7 @@ internal sealed class PlanColumns
     public static CrossTable FindTable(string? name, CrossTables tables) =>
         tables.FindByName(name ?? "") is { } table && (table.Party.Length > 0 || table == CrossTables.Sources)
             ? table
-            : throw new FormatException(string.IsNullOrEmpty(name) ? "请选择表。" : $"本局没有“{name}”这张表，请先导入该表或改选其他表。");
+            : throw new FormatException(string.IsNullOrEmpty(name) ? "请选择表。" : $"本局没有“{name}”表，请先导入该表或改选其他表。");
 
     // The last letter keeps one name from being the beginning of another.
     public string CreateName() => $"Ω{++nameCount}x";
@@ -80,14 +80,13 @@ internal sealed class PlanColumns
         if (column.Field.Length == 0)
             throw new FormatException("请选择列。");
         var side = sides.GetValueOrDefault(column.Step) ?? throw new FormatException($"“{column.Field}”所在的步骤已删除或排在后面，请重新选择。");
-        var field = side.Fields.Find(each => each.Name == column.Field)
-            ?? throw new FormatException($"“{side.Table}”中没有“{column.Field}”这一列，请重新选择。");
+        var field = side.Fields.Find(each => each.Name == column.Field) ?? throw new FormatException($"“{side.Table}”中没有“{column.Field}”列，请重新选择。");
         var (name, label) = (FindOrAdd(side.Set, field.Name), side.Prefix + field.Label);
         var formula =
             column.Step == 0 || column.Step == Alone ? name
             : column.Step == Matching ? $"对方.{name}"
             : side.Carried is not null ? FindOrAdd(side.Carried, $"对方.{name}")
-            : throw new FormatException($"“{side.Table}”的“{field.Label}”不能在此处逐行使用，请改选它的合计等汇总值，或改用“逐行对照”。");
+            : throw new FormatException($"“{side.Table}”的“{field.Label}”不能在此处逐行使用，请改选其合计等汇总值，或改用“逐行对照”。");
         return new(formula, field.Kind, label)
         {
             Unit = field.Unit,

@@ -31,10 +31,10 @@ internal sealed record PlanValue(string Formula, PlanKind Kind, string Label)
         {
             _ when typed.Length == 0 => throw new FormatException($"请填写与“{beside}”比较或计算的值。"),
             PlanKind.Text => Quote(typed, beside),
-            PlanKind.Day => ReadDay(typed) ?? throw new FormatException($"“{beside}”是日期，请写成2026-01-31或2026-01-31 08:30。"),
+            PlanKind.Day => ReadDay(typed) ?? throw new FormatException($"“{beside}”是日期，请填写为2026-01-31或2026-01-31 08:30。"),
             PlanKind.Month => UserInput.ReadEndOfMonth(typed) is { } day
                 ? $"{(day.Year * 12) + day.Month - 1}"
-                : throw new FormatException($"“{beside}”是月份，请写成2026-01。"),
+                : throw new FormatException($"“{beside}”是月份，请填写为2026-01。"),
             PlanKind.Number => ReadNumber(typed) ?? throw new FormatException($"“{beside}”需要数字，“{typed}”不是可用的数字。"),
             _ => throw new FormatException($"“{beside}”只能与另一列比较，请选择列。"),
         };

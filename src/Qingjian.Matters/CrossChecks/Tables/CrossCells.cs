@@ -106,7 +106,7 @@ internal sealed partial class CrossCells(Cells cells, IReadOnlyList<Division> pr
         if (!NumberWithUnit().IsMatch(whole))
             cells.AddFault(title, why.Message);
         else if (!allowOtherUnits)
-            cells.Note(title, $"单位不能换算为{unit}，这个数不参加比对。");
+            cells.Note(title, $"单位不能换算为{unit}，该数不参加比对。");
         return null;
     }
 
@@ -132,7 +132,7 @@ internal sealed partial class CrossCells(Cells cells, IReadOnlyList<Division> pr
     public double? DayBeside(string dayTitle, string clockTitle)
     {
         if (RawText(dayTitle).Length + RawText(clockTitle).Length == 0)
-            cells.AddFault(dayTitle, $"请填写{dayTitle}或者{clockTitle}。");
+            cells.AddFault(dayTitle, $"请填写{dayTitle}或{clockTitle}。");
         return RawText(dayTitle).Length > 0 ? Day(dayTitle) : Day(clockTitle);
     }
 

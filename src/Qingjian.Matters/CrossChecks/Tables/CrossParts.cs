@@ -15,7 +15,7 @@ internal static class CrossParts
     {
         var ranges = WasteCodes.ParseCoveredRanges(row.RawText("核准类别"));
         if (ranges.Count == 0 && row.RawText("核准类别").Length > 0)
-            row.Fault("核准类别", "没有读到废物类别或者代码，请写成HW08或者900-214-08。");
+            row.Fault("核准类别", "未读取到废物类别或代码，请填写为HW08或900-214-08。");
         return ranges.Select(range => new Dictionary<string, object?>(row.Values) { ["最小代码号"] = range.From, ["最大代码号"] = range.To });
     }
 

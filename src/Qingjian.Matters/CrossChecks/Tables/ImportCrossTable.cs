@@ -32,7 +32,7 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
 
     public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct)
     {
-        List<TemplateColumn> all = [Column(table.Party, "没有登记的单位照样导入。", required: true)];
+        List<TemplateColumn> all = [Column(table.Party, "未登记的单位也会导入。", required: true)];
         if (table.OtherParty.Length > 0)
             all.Add(Column(table.OtherParty, "", required: true));
         all.AddRange(ListFields(added: false));
@@ -42,18 +42,18 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
                     $"{CreditCode} 信用代码 社会信用代码 纳税人识别号 建设单位代码 建设单位统一社会信用代码 移出人统一社会信用代码 移出单位统一社会信用代码 购方纳税人识别号{OwnHeading(CrossRole.CreditCode)}",
                     $"{table.PartyTitle}的；没有的按名称对应。"
                 ),
-                Column($"{Industry} 行业 行业类别{OwnHeading(CrossRole.Industry)}", "没有登记的单位按这一列确定行业，如3031。"),
+                Column($"{Industry} 行业 行业类别{OwnHeading(CrossRole.Industry)}", "未登记的单位按该列确定行业，如3031。"),
             ]);
         return Task.FromResult<IReadOnlyList<TemplateColumn>>([
             .. all,
-            Column($"{County} 所在区县 所属区县 行政区划 移出区县 供电区县{OwnHeading(CrossRole.County)}", "没有登记的单位按这一列分给区县。"),
-            Column(Area, "这张表完整包含哪个地区", required: true) with
+            Column($"{County} 所在区县 所属区县 行政区划 移出区县 供电区县{OwnHeading(CrossRole.County)}", "未登记的单位按该列分给区县。"),
+            Column(Area, "该表完整覆盖的地区", required: true) with
             {
                 Offers = [divisions.NameOf(db.Caller.DivisionCode)],
             },
-            Column(From, "从哪天起是完整的，如2025-01-01", required: true),
-            Column(Until, "到哪天为止是完整的，如2026-12-31", required: true),
-            Column(Exported, "哪天从对方系统导出，如2027-01-04", required: true),
+            Column(From, "完整数据的起始日期，如2025-01-01", required: true),
+            Column(Until, "完整数据的截止日期，如2026-12-31", required: true),
+            Column(Exported, "从对方系统导出的日期，如2027-01-04", required: true),
             .. ListFields(added: true),
         ]);
 
@@ -89,7 +89,7 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
                 read.Values[field.Name] = read.Read(field);
             var voidReason = read.FindVoidReason(table);
             if (table.NeedsOneOf.Count > 0 && table.NeedsOneOf.All(title => cells.Text(title).Length == 0))
-                cells.AddFault(table.NeedsOneOf[0], $"{string.Join('和', table.NeedsOneOf)}至少要有一项。表里有这一列的，请点“看原表，改读法”选上它。");
+                cells.AddFault(table.NeedsOneOf[0], $"{string.Join('和', table.NeedsOneOf)}至少须有一项。如表中有该列，请点击“看原表，改读法”选择该列。");
             foreach (var column in columns.Where(column => column.Required && cells.Text(column.Title).Length == 0))
                 if (voidReason is null || !table.Fields.Any(field => field.Title == column.Title && !field.Identifies))
                     cells.AddFault(column.Title, $"请填写{column.Title}。");
@@ -110,16 +110,16 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
             var content = CrossRow.Digest(table.Fields.Select(FormatField).Append(voidReason));
             if (cells.IsGood && !seen.TryAdd(key, (content, row.DescribePlace())))
                 if (seen[key].Content == content)
-                    cells.MarkKnown(table.PartyTitle, $"与{seen[key].Place}相同，只算一次。");
+                    cells.MarkKnown(table.PartyTitle, $"与{seen[key].Place}相同，仅计一次。");
                 else
-                    cells.AddFault(table.PartyTitle, $"{seen[key].Place}是同一条记录，内容却不同。请只留正确的一行。");
+                    cells.AddFault(table.PartyTitle, $"{seen[key].Place}是同一条记录，但内容不同。请仅保留正确的一行。");
             if (cells.IsGood && earlierAreas.Count > 0 && await FindCurrentRow(key, ct) is { } old)
             {
                 var same = (voidReason is null) == (old.TableKey.Length > 0) && table.Fields.All(field => Equals(old.Value(field), read.Values[field.Name]));
                 if (same || earlierAreas[old.ImportId].Any(area => area.StartsWith(db.Caller.Division, StringComparison.Ordinal)))
-                    cells.Effect = same ? "与以前导入的相同，只算一次" : "与以前导入的同一条记录不同，以导出较晚的为准";
+                    cells.Effect = same ? "与以前导入的相同，仅计一次" : "与以前导入的同一条记录不同，以导出较晚的为准";
                 else
-                    cells.AddFault(table.PartyTitle, "上级或者别的区县导入过这条记录，内容不同。本局不能改它，请告诉导入的单位核对。");
+                    cells.AddFault(table.PartyTitle, "上级或其他区县导入过该条记录，内容不同。本局无权修改，请联系导入单位核对。");
             }
             var closed = cells.ToCheckedRow(Titles, Take);
             leftOut += closed.IsGood || closed.IsKnown ? 0 : 1;
@@ -212,7 +212,7 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
         var (area, from, exported) = (cells.ReadDivision(Area, divisions, db.Caller.Division), cells.Day(From), cells.Day(Exported));
         var until = cells.Day(Until);
         if (area.Length > 0 && cells.IsGood && !area.StartsWith(db.Caller.Division, StringComparison.Ordinal))
-            cells.AddFault(Area, "请填写本局管辖的地区。表里有外地的行也不要紧。");
+            cells.AddFault(Area, "请填写本局管辖的地区。表中可包含外地数据。");
         if (exported > db.Today)
             cells.AddFault(Exported, "导出日期不能晚于今天。");
         if (until > exported || from > until)

@@ -42,7 +42,7 @@ internal static partial class ProposeTable
         var headRow = rows.Find(row => row.Number == head) ?? rows.Take(HeadRows).MaxBy(CountWords);
         var below = rows.FindAll(row => row.Number > headRow?.Number);
         if (table is null || headRow is null || below.Count == 0)
-            return Refusal.Of("import-columns", "没有读到表头和它下面的数据，请核对文件。");
+            return Refusal.Of("import-columns", "未读取到表头及数据，请核对文件。");
         var columns = new List<Column>();
         foreach (var (at, cell) in headRow.Cells.Index())
         {

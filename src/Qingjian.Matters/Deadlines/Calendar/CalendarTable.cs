@@ -67,7 +67,7 @@ internal static class CalendarTable
         return Refusal.OfField(
             "calendar-columns",
             "text",
-            $"前{MaxHeaderRows}行里没有列名 date（日期）和 is_workday 或 kind（是否工作日、类型），可有 name（名称）；文件的第一行是：{string.Join('、', tables[0].Rows[0].Cells)}。"
+            $"前{MaxHeaderRows}行中没有列名 date（日期）和 is_workday 或 kind（是否工作日、类型），可有 name（名称）；文件的第一行是：{string.Join('、', tables[0].Rows[0].Cells)}。"
         );
 
         static int Column(List<string> head, string[] names) => head.FindIndex(names.Contains);
@@ -100,12 +100,12 @@ internal static class CalendarTable
         }
         catch (JsonException fault)
         {
-            return Refusal.OfField("calendar-json", "text", $"JSON 读不懂（第{fault.LineNumber + 1}行），请检查文件。");
+            return Refusal.OfField("calendar-json", "text", $"JSON 无法解析（第{fault.LineNumber + 1}行），请检查文件。");
         }
         // An unpaired surrogate is noticed only when its text is read.
         catch (InvalidOperationException)
         {
-            return Refusal.OfField("calendar-json", "text", "JSON 里有不完整的字符，请检查文件。");
+            return Refusal.OfField("calendar-json", "text", "JSON 中有不完整的字符，请检查文件。");
         }
 
         static string? Text(JsonElement item, string[] names) =>
@@ -125,7 +125,7 @@ internal static class CalendarTable
             if (!UserInput.ReadDay(date).Try(out var day, out var why))
                 faults.Add($"{at}：{why.Message.TrimEnd('。')}");
             else if ((isOff ? !UserInput.Flag(kind) ?? ParseWorkday(kind) : ParseWorkday(kind)) is not { } workday || kind.Length == 0)
-                faults.Add(kind.Length == 0 ? $"{at}：没有写明是不是工作日" : $"{at}：“{kind}”看不出是不是工作日，请写 1 或 0、工作日或休息日");
+                faults.Add(kind.Length == 0 ? $"{at}：未注明是否为工作日" : $"{at}：“{kind}”无法判断是否为工作日，请填写 1 或 0、工作日或休息日");
             else if (!days.TryAdd(day, new(day, workday, name)))
                 faults.Add($"{at}：{date} 重复");
         }
@@ -133,7 +133,7 @@ internal static class CalendarTable
             return Refusal.OfField(
                 "calendar-rows",
                 "text",
-                $"{string.Join("；", faults.Take(MaxFaultsShown))}{(faults.Count > MaxFaultsShown ? $"；另有{faults.Count - MaxFaultsShown}处" : "")}。请改正后重新载入，本次没有载入任何内容。"
+                $"{string.Join("；", faults.Take(MaxFaultsShown))}{(faults.Count > MaxFaultsShown ? $"；另有{faults.Count - MaxFaultsShown}处" : "")}。请改正后重新载入，本次未载入任何内容。"
             );
         return days.Values.OrderBy(day => day.Date).ToList();
     }

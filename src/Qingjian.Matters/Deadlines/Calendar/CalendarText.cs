@@ -28,10 +28,10 @@ internal static class CalendarText
     public static Outcome<(int Year, string Text)> Write(IReadOnlyList<NamedDay> days, bool provisional, string document)
     {
         if (days.Count == 0)
-            return Refusal.OfField("calendar-empty", "text", "文件里没有日期，请选择工作日历文件。");
+            return Refusal.OfField("calendar-empty", "text", "文件中没有日期，请选择工作日历文件。");
         var year = days[0].Date.Year;
         if (days.FirstOrDefault(day => day.Date.Year != year) is { } otherYearDay)
-            return Refusal.OfField("calendar-years", "text", $"一次载入一个年份：文件里既有{year}年也有{otherYearDay.Date.Year}年。请按年分开。");
+            return Refusal.OfField("calendar-years", "text", $"一次载入一个年份：文件中既有{year}年也有{otherYearDay.Date.Year}年。请按年分开。");
         var length = DateTime.IsLeapYear(year) ? 366 : 365;
         if (days.Count > 120 && days.Count != length)
         {
@@ -39,13 +39,17 @@ internal static class CalendarText
             return Refusal.OfField(
                 "calendar-gap",
                 "text",
-                $"{year}年的日历缺{missing.Count}天（{string.Join("、", missing.Take(5).Select(day => day.ToString("M月d日", CultureInfo.InvariantCulture)))}{(missing.Count > 5 ? "等" : "")}）。请补齐全年，或者只列放假和调休的日子。"
+                $"{year}年的日历缺{missing.Count}天（{string.Join("、", missing.Take(5).Select(day => day.ToString("M月d日", CultureInfo.InvariantCulture)))}{(missing.Count > 5 ? "等" : "")}）。请补齐全年，或只列放假和调休的日期。"
             );
         }
         var daysByDate = days.ToDictionary(day => day.Date);
         foreach (var (month, date, name) in FixedHolidays)
             if (!daysByDate.TryGetValue(new DateOnly(year, month, date), out var day) || day.Workday)
-                return Refusal.OfField("calendar-holidays", "text", $"{year}年{month}月{date}日（{name}）没有列为休息日，这不像是一年的放假安排，请核对文件。");
+                return Refusal.OfField(
+                    "calendar-holidays",
+                    "text",
+                    $"{year}年{month}月{date}日（{name}）未列为休息日，该文件可能不是全年的放假安排，请核对文件。"
+                );
 
         var special = SelectSpecialDays(days)
             .Select(day => new

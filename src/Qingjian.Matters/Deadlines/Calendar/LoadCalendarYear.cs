@@ -52,8 +52,8 @@ internal static class LoadCalendarYear
                 "document-missing",
                 "document",
                 request.Provisional
-                    ? "请写明暂定日历怎样得出，例如：按周末和固定日期的节日推算。"
-                    : "请写明放假安排的通知，例如：国务院办公厅关于2027年部分节假日安排的通知。"
+                    ? "请填写暂定日历的推算依据，例如：按周末和固定日期的节日推算。"
+                    : "请填写放假安排的通知，例如：国务院办公厅关于2027年部分节假日安排的通知。"
             );
         if (
             !CalendarTable.Read(request.File ?? Encoding.UTF8.GetBytes(request.Text ?? "")).Try(out var days, out var why)
@@ -70,7 +70,7 @@ internal static class LoadCalendarYear
                 return Refusal.OfField(
                     "calendar-published",
                     "provisional",
-                    $"{year}年已经载入正式的工作日历，不能用暂定日历替换；安排有变动的，请按新的通知载入。"
+                    $"{year}年已经载入正式的工作日历，不能用暂定日历替换；如安排有变动，请按新的通知载入。"
                 );
             if (!law.TryWithFiles(file).Try(out var book, out why))
                 return why;

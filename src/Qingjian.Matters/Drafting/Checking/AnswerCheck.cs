@@ -91,20 +91,21 @@ internal sealed partial class AnswerCheck
         if (mention is { Kind: MentionKind.Number } or MentionedTime { Year: not null } && Find(mention, sources.Articles.Select(HeadnoteOf)) is { } head)
             return Find(mention, shownTexts) ?? head;
         if (mention.Kind is not (MentionKind.Amount or MentionKind.Quotation))
-            return Find(mention, shownTexts) ?? DescribeMissing(mention, sources.File.Count > 0 ? "发给助手的笔录内容和材料里没有。" : "所列的条文里没有。");
+            return Find(mention, shownTexts)
+                ?? DescribeMissing(mention, sources.File.Count > 0 ? "提供给助手的笔录和材料中无此内容。" : "所列条文中无此内容。");
         var cited = Attribution.FindCitations(mention, answer, legalBases, ofLaw: sources.File.Count == 0 || IsFine(answer, mention));
         if (cited.Count == 0)
-            return Find(mention, sources.File) ?? DescribeMissing(mention, sources.File.Count > 0 ? "笔录里没有这样的记载。" : "没有写明出自哪一条。");
+            return Find(mention, sources.File) ?? DescribeMissing(mention, sources.File.Count > 0 ? "笔录中无此记载。" : "未注明出处条文。");
         List<SourceText> words = [.. cited.SelectMany(each => citations[each].Words)];
         return Find(mention, words)
             ?? DescribeMissing(
                 mention,
-                words.Count == 0 ? "所引的条文没有核对上，这一处也无从核对。" : $"{string.Join('、', words.Select(each => each.Label))}里没有这样写。"
+                words.Count == 0 ? "所引条文未通过核对，此处也无法核对。" : $"{string.Join('、', words.Select(each => each.Label))}中无此表述。"
             );
     }
 
     private LookedUp DescribeMissing(Mention mention, string why) =>
-        Find(mention, shownTexts) is { } elsewhere ? elsewhere with { Found = false, Says = $"{why}另见于{elsewhere.Says}，未必是同一回事。" }
+        Find(mention, shownTexts) is { } elsewhere ? elsewhere with { Found = false, Says = $"{why}另见于{elsewhere.Says}，所指可能不同。" }
         : sources.Claimed is { } claimed && Find(mention, [claimed]) is not null
             ? new(mention.Kind, Found: false, $"{why}只见于{claimed.Label}，不能算作依据。")
         : new(mention.Kind, Found: false, why);

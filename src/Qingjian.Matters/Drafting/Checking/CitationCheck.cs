@@ -15,7 +15,7 @@ internal sealed class CitationCheck(Statutes statutes, AnswerSources sources)
             return (
                 sources.Articles.FirstOrDefault(each => each.Law.Id == cited.Law) is { } shown
                     ? new(MentionKind.Article, Found: true, shown.Law.Title, Excerpt: null, shown.Path)
-                    : new(MentionKind.Article, Found: false, CheckInForce(cited.Law) ?? $"没有向模型提供《{cited.Law}》的条文。"),
+                    : new(MentionKind.Article, Found: false, CheckInForce(cited.Law) ?? $"未向模型提供《{cited.Law}》的条文。"),
                 []
             );
         var places = cited.Places.Select(CheckPlace).ToList();
@@ -31,21 +31,21 @@ internal sealed class CitationCheck(Statutes statutes, AnswerSources sources)
     {
         var place = cited.Citation;
         if (place.Law.Length == 0)
-            return ("没有写明是哪一部法规。", null);
+            return ("未注明法规名称。", null);
         if (place.Article == 0)
-            return ("读不出所引的是哪一条。", null);
+            return ("无法识别所引条文。", null);
         var shown = sources.Articles.FirstOrDefault(each => each.Law.Id == place.Law && IsCited(each.Article));
         if ((shown?.Law ?? statutes.FindVersion(place.Law, sources.Day)) is not { } law)
             return (CheckInForce(place.Law), null);
         var number = $"第{place.Article}条{(cited.Inserted > 0 ? $"之{ChineseNumber.Of(cited.Inserted)}" : "")}";
         if (law.Articles.FirstOrDefault(IsCited) is not { } article)
-            return (law.Whole ? $"《{law.Id}》没有{number}。" : $"系统里的《{law.Id}》是节选，其中没有{number}。", null);
+            return (law.Whole ? $"《{law.Id}》没有{number}。" : $"系统中的《{law.Id}》是节选，其中没有{number}。", null);
         var wholeArticle = new ShownArticle(law, article).Source();
         var part = $"{(place.Paragraph is { } paragraph ? $"第{paragraph}款" : "")}{(place.Item is { } item ? $"第{item}项" : "")}";
         if (Passage.Find(place, law, article) is not { } passage)
-            return ($"{wholeArticle.Label}里找不到{part}。", wholeArticle);
+            return ($"{wholeArticle.Label}中未找到{part}。", wholeArticle);
         return (
-            shown is null ? $"{wholeArticle.Label}确有其条，但没有提供给模型，请对照原文。" : null,
+            shown is null ? $"{wholeArticle.Label}确实存在，但未提供给模型，请对照原文。" : null,
             new(wholeArticle.Label + part, string.Join('\n', passage.Lines), wholeArticle.Path)
         );
 
@@ -55,10 +55,10 @@ internal sealed class CitationCheck(Statutes statutes, AnswerSources sources)
     private string? CheckInForce(string law)
     {
         var (versions, day) = (statutes.Versions(law).ToList(), BeijingTime.InChinese(sources.Day));
-        return versions.Count == 0 ? $"已导入的法规和所给的材料里没有《{law}》。"
+        return versions.Count == 0 ? $"已导入的法规和所给的材料中没有《{law}》。"
             : versions.Exists(each => each.HoldsOn(sources.Day)) ? null
             : versions.Find(each => each.InForceFrom > sources.Day) is { } later
-                ? $"系统里的《{law}》自{BeijingTime.InChinese(later.InForceFrom)}起施行，{day}尚未施行。"
+                ? $"系统中的《{law}》自{BeijingTime.InChinese(later.InForceFrom)}起施行，{day}尚未施行。"
             : $"《{law}》施行至{BeijingTime.InChinese(versions[^1].InForceUntil!.Value)}，{day}已经失效。";
     }
 }

@@ -14,7 +14,7 @@ internal sealed record XlsChoices(IReadOnlyList<(string Name, string Answer)> Op
     {
         var lists = rows.ToLookup(row => UserInput.ToHalfWidth(row.Text("list_name")));
         foreach (var row in lists[""].Where(row => (row.TextOrNull("name") ?? row.TextOrNull("label")) is not null))
-            row.Remark("list_name", "没有写属于哪个列表，这个选项没有导入。");
+            row.Remark("list_name", "未填写所属列表，该选项未导入。");
         return lists.Where(list => list.Key.Length > 0).ToDictionary(list => list.Key, ReadList);
     }
 
@@ -47,7 +47,7 @@ internal sealed record XlsChoices(IReadOnlyList<(string Name, string Answer)> Op
             if (!labels.Add(label))
             {
                 label = $"{label}（{name}）";
-                row.Remark("label", $"同一列表里有同样的文字，这个选项改称“{label}”。");
+                row.Remark("label", $"同一列表中有同样的文字，该选项改称“{label}”。");
             }
             options.Add((name, label));
         }

@@ -13,8 +13,8 @@ internal sealed partial class XlsCondition
     private const int MaxTests = 200;
     private const int MaxTokens = 1500;
     private const int MaxDepth = 20;
-    private const string UnknownSyntax = "不认识这种写法";
-    private const string TooLong = "条件太复杂";
+    private const string UnknownSyntax = "无法识别该写法";
+    private const string TooLong = "条件过于复杂";
 
     private readonly Queue<string> tokens;
     private readonly Func<string, XlsKnownQuestion?> findQuestion;
@@ -115,7 +115,7 @@ internal sealed partial class XlsCondition
         if (word is "." or ['$', .., '}'] or ['.', '.', '/', ..])
         {
             var name = word[0] == '.' ? word.Split('/')[^1] : word[(word.IndexOf('{', StringComparison.Ordinal) + 1)..^1].Trim();
-            return new(findQuestion(name) ?? throw new FormatException($"“{name}”不是前面导入了的、这里看得到的题"), "");
+            return new(findQuestion(name) ?? throw new FormatException($"“{name}”不是前面已导入且此处可引用的题目"), "");
         }
         if (word[0] == '\'' || FormQuestion.ParseNumber(word) is not null)
             return new(Known: null, word[0] == '\'' ? word[1..] : word);
@@ -128,7 +128,7 @@ internal sealed partial class XlsCondition
             return right.Known is null ? throw new FormatException(UnknownSyntax) : Compare(right, MirrorComparison(comparison), left);
         if (right.Known is { } other)
             return right.Counted || known.Choices is not null || other.Choices is not null
-                ? throw new FormatException("不能这样比较两道题")
+                ? throw new FormatException("不支持两道题之间的此类比较")
                 : ValidateTest(known, new(known.Question.Id, comparison, "", Negated: false, left.Counted, other.Question.Id));
         var several = known.Question.AnswerType == AnswerType.Several;
         if (left.Counted)

@@ -10,9 +10,9 @@ internal static partial class XlsQuestion
     {
         var isNumber = kind == AnswerType.Number;
         if (!isNumber && row.TextOrNull("unit") is not null)
-            row.Remark("unit", "只有数值题才有单位，这一格没有读取。");
+            row.Remark("unit", "只有数值题才有单位，该单元格未读取。");
         if (type != "range" && row.TextOrNull("parameters") is not null)
-            row.Remark("parameters", "这一格没有读取。");
+            row.Remark("parameters", "该单元格未读取。");
         var question = new FormQuestion(
             row.ReadName("name"),
             "",
@@ -51,7 +51,7 @@ internal static partial class XlsQuestion
             given.Where(each => each.Groups[1].Value == name).Select(each => FormQuestion.ParseNumber(each.Groups[2].Value)).FirstOrDefault() ?? fallback;
         var (start, end, step) = (GetParameter("start", 1), GetParameter("end", 10), GetParameter("step", 1));
         if (Math.Abs(step) != 1)
-            row.Remark("parameters", "不检查步长，范围之内的数都可以填写。");
+            row.Remark("parameters", "不检查步长，范围内的数值均可填写。");
         return new(Math.Min(start, end), Math.Max(start, end), decimal.IsInteger(start) && decimal.IsInteger(step));
     }
 
@@ -72,7 +72,7 @@ internal static partial class XlsQuestion
         };
         if (answer is not null && question.ValidateAnswer(answer) is null)
             return answer;
-        row.Remark("default", $"“{typed}”要计算，或者不是这道题可以有的答案，没有导入。");
+        row.Remark("default", $"“{typed}”需要计算，或不是该题的有效答案，未导入。");
         return null;
     }
 
@@ -83,7 +83,7 @@ internal static partial class XlsQuestion
             if (Array.Find(XlsWords.Evidence, each => each.Word == typed || each.Name == NormaliseKeyword(typed)).Name is { } kind)
                 kinds.Add(kind);
             else
-                row.Remark("evidence", $"没有“{typed}”这种证据，没有导入。可用的是{string.Join("、", XlsWords.Evidence.Select(each => each.Word))}。");
+                row.Remark("evidence", $"没有证据“{typed}”，未导入。可用的是{string.Join("、", XlsWords.Evidence.Select(each => each.Word))}。");
         return kinds;
     }
 

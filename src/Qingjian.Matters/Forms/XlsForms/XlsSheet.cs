@@ -23,7 +23,7 @@ internal sealed partial class XlsSheet
         var dataRows = table.Rows.Where(row => row.Number > headerRow.Number).ToList();
         Rows = [.. dataRows.Select(row => new XlsRow(this, row))];
         if (headerRow.Number != table.Rows[0].Number)
-            remarks.Add($"{name}表：列名在第{headerRow.Number}行，它上面的行没有读取。");
+            remarks.Add($"{name}表：列名在第{headerRow.Number}行，其上方的行未读取。");
         var allColumns = Enumerable
             .Range(0, dataRows.Append(headerRow).Max(row => row.Cells.Count))
             .Select(at =>
@@ -41,8 +41,8 @@ internal sealed partial class XlsSheet
             if (isSupported && isTranslatable)
                 columns[head.Name].Add(at);
             remarks.Add(
-                isSupported && isTranslatable ? $"{place}：用的是“{headerRow.Cell(columns[head.Name][0])}”列，那一列空着时才用这一列。"
-                : isSupported ? $"{place}：有两列同名，这一列没有读取。"
+                isSupported && isTranslatable ? $"{place}：使用“{headerRow.Cell(columns[head.Name][0])}”列，仅在其为空时使用本列。"
+                : isSupported ? $"{place}：有两列同名，该列未读取。"
                 : $"{place}：{DescribeIgnored(head.Name)}"
             );
         }
@@ -55,11 +55,11 @@ internal sealed partial class XlsSheet
     private static string DescribeIgnored(string column) =>
         column switch
         {
-            "" => "这一列没有列名，没有读取。",
-            "calculation" => "不做计算，这一列没有读取。",
+            "" => "该列没有列名，未读取。",
+            "calculation" => "不做计算，该列未读取。",
             "choice_filter" => "不筛选选项，现场列出全部选项。",
-            "repeat_count" => "这一列没有读取，有几项由检查人员在现场填写。",
-            _ => "这一列没有读取。",
+            "repeat_count" => "该列未读取，项数由检查人员在现场填写。",
+            _ => "该列未读取。",
         };
 
     private string DescribePlace(string rows, int column, string head) =>
@@ -103,7 +103,7 @@ internal sealed partial class XlsSheet
             var text = sheet.columns.GetValueOrDefault(column)?.Select(row.Cell).FirstOrDefault(cell => cell.Length > 0) ?? "";
             if (!SheetText.IsError(text))
                 return text;
-            Remark(column, "单元格里是出错或者没有算出的公式，没有读取。");
+            Remark(column, "单元格中的公式出错或未计算，未读取。");
             return "";
         }
 

@@ -20,7 +20,7 @@ internal sealed partial class XlsSurvey(IReadOnlyDictionary<string, XlsChoices> 
         foreach (var row in rows)
             ReadRow(row);
         foreach (var group in openGroups)
-            group.Row!.Remark("type", "这个分组没有结束的一行，算到表的末尾。");
+            group.Row!.Remark("type", "该分组缺少结束行，按延续至表末处理。");
         return questions;
     }
 
@@ -31,14 +31,14 @@ internal sealed partial class XlsSurvey(IReadOnlyDictionary<string, XlsChoices> 
         if (type.Length == 0)
         {
             if ((row.TextOrNull("name") ?? row.TextOrNull("label")) is not null)
-                row.Remark("type", "没有题型，这一行没有导入。");
+                row.Remark("type", "没有题型，该行未导入。");
         }
         else if (GroupTypePattern().Match(type) is { Success: true } control)
         {
             if (control.Groups["begin"].Success)
                 BeginGroup(row, repeats: control.Groups["repeat"].Success, loops: control.Groups["loop"].Success);
             else if (!openGroups.TryPop(out _))
-                row.Remark("type", "上面没有与它对应的分组，这一行没有读取。");
+                row.Remark("type", "上方没有对应的分组，该行未读取。");
         }
         else if (SelectTypePattern().Match(typed) is { Success: true } selection)
             Select(row, selection.Groups["list"].Value, selection.Groups["several"].Success, selection.Groups["other"].Success);
@@ -47,15 +47,15 @@ internal sealed partial class XlsSurvey(IReadOnlyDictionary<string, XlsChoices> 
         else if (Array.Find(XlsWords.Types, each => NormaliseKeyword(each.Type) == type) is { Type: not null } plain)
         {
             if (type is "barcode" or "video")
-                row.Remark("type", type == "video" ? "按照片题导入，拍照或者录像都可以。" : "按文字题导入，现场不扫码。");
+                row.Remark("type", type == "video" ? "按照片题导入，拍照或录像均可。" : "按文字题导入，现场不扫码。");
             ReadQuestion(row, type, plain.Kind, choices: null);
         }
         else
             row.Remark(
                 "type",
-                MetadataTypePattern().IsMatch(type) ? $"{type}没有导入：笔录自己记录时间、人员、地点和设备。"
-                    : type is "calculate" or "hidden" ? $"不做计算，“{row.Text("name")}”没有导入。"
-                    : $"不支持题型“{typed}”，“{row.TextOrNull("label") ?? row.Text("name")}”没有导入。"
+                MetadataTypePattern().IsMatch(type) ? $"{type}未导入：笔录自动记录时间、人员、地点和设备。"
+                    : type is "calculate" or "hidden" ? $"不做计算，“{row.Text("name")}”未导入。"
+                    : $"不支持题型“{typed}”，“{row.TextOrNull("label") ?? row.Text("name")}”未导入。"
             );
     }
 
@@ -69,7 +69,7 @@ internal sealed partial class XlsSurvey(IReadOnlyDictionary<string, XlsChoices> 
             return;
         }
         if (repeats || loops)
-            row.Remark("type", "这种重复不支持，按普通分组导入，里面的题只问一遍。");
+            row.Remark("type", "不支持此类重复，按普通分组导入，其中的题目仅作答一次。");
         var (when, understoodAll) = ReadCondition(row);
         var title = openGroups.Count < MaxGroupDepth ? UserInput.Line(ReadText(row, "label")) : "";
         // All questions of a repeat share one heading, so the title of a group inside a repeat becomes a prefix of each of its questions.
@@ -94,7 +94,7 @@ internal sealed partial class XlsSurvey(IReadOnlyDictionary<string, XlsChoices> 
     {
         if (!lists.TryGetValue(name, out var list) || list.Options.Count >= ChecklistFlaws.MaxChoices + (orOther ? 0 : 1))
         {
-            row.Remark("type", $"{(list is null ? $"文件里没有名为“{name}”的选项列表" : $"选项超过{ChecklistFlaws.MaxChoices}个")}，按文字题导入。");
+            row.Remark("type", $"{(list is null ? $"文件中没有名为“{name}”的选项列表" : $"选项超过{ChecklistFlaws.MaxChoices}个")}，按文字题导入。");
             // Conditions refer to this question's answers by choice names that nobody will type, so none of those conditions is imported.
             var text = ReadQuestion(row, "", AnswerType.Text, choices: null);
             knownQuestions[UserInput.ToHalfWidth(row.Text("name"))] = text with { Choices = new([]) };
@@ -114,7 +114,7 @@ internal sealed partial class XlsSurvey(IReadOnlyDictionary<string, XlsChoices> 
         if (orOther)
             Add(
                 row,
-                new($"{asked.Id}_other", "", $"{ReadText(row, "label")}（{OtherChoice}，请写明）", "", [], AnswerType.Text, [], EvidenceOnNo: false, asked.Key)
+                new($"{asked.Id}_other", "", $"{ReadText(row, "label")}（{OtherChoice}，请填写）", "", [], AnswerType.Text, [], EvidenceOnNo: false, asked.Key)
                 {
                     AskedWhen = new([
                         [new(asked.Id, FormComparison.Equal, OtherChoice, Negated: false, Counted: false, Other: null)],
@@ -128,7 +128,7 @@ internal sealed partial class XlsSurvey(IReadOnlyDictionary<string, XlsChoices> 
         var read = XlsQuestion.Read(row, type, kind, choices);
         var (label, hint) = (ReadText(row, "label"), ReadText(row, "hint"));
         if (label.Length == 0 && hint.Length == 0)
-            row.Remark("label", "没有问题的文字，暂用它的名称，请改写。");
+            row.Remark("label", "缺少问题文字，暂用其名称，请改写。");
         var (when, understoodAll) = ReadCondition(row);
         // A question that may not apply is not made mandatory.
         var question = Add(
@@ -143,7 +143,7 @@ internal sealed partial class XlsSurvey(IReadOnlyDictionary<string, XlsChoices> 
             }
         );
         var current = knownQuestions[UserInput.ToHalfWidth(row.Text("name"))] = new(question, choices);
-        var constraint = ReadExpression(row, "constraint", name => name == "." ? current : FindEarlier(name), "不检查这项要求");
+        var constraint = ReadExpression(row, "constraint", name => name == "." ? current : FindEarlier(name), "不检查该项要求");
         questions[^1] = question with
         {
             Constraint = constraint,
@@ -169,7 +169,7 @@ internal sealed partial class XlsSurvey(IReadOnlyDictionary<string, XlsChoices> 
     /// <summary>The condition of a row together with those of its groups, and whether all of them were understood.</summary>
     private (FormCondition? When, bool Sure) ReadCondition(XlsRow row)
     {
-        const string fallbackNote = "不按它隐藏任何题，有关的题改为选答，请重新设置何时才问";
+        const string fallbackNote = "不据此隐藏题目，相关题目改为选答，请重新设置何时才问";
         var outerGroup = CurrentGroup;
         if (row.TextOrNull("relevant") is null)
             return (outerGroup.When, outerGroup.Sure);
@@ -190,7 +190,7 @@ internal sealed partial class XlsSurvey(IReadOnlyDictionary<string, XlsChoices> 
         var understood = XlsCondition.Read(text, find).Try(out var condition, out var why);
         if (understood && (condition.AnyOf.Count > 0 || column == "finding"))
             return condition;
-        row.Remark(column, $"条件“{(text.Length > 80 ? text[..80] + "…" : text)}”没有导入：{(understood ? "它永远不成立" : why.Message)}。{fallbackNote}。");
+        row.Remark(column, $"条件“{(text.Length > 80 ? text[..80] + "…" : text)}”未导入：{(understood ? "该条件始终不成立" : why.Message)}。{fallbackNote}。");
         return null;
     }
 
@@ -201,7 +201,7 @@ internal sealed partial class XlsSurvey(IReadOnlyDictionary<string, XlsChoices> 
     {
         var text = row.Text(column);
         if (ReferencePattern().IsMatch(text))
-            row.Remark(column, "文字里不能带入别的答案，改成了那道题的名称，请核对。");
+            row.Remark(column, "文字中不能带入其他答案，已改为对应题目的名称，请核对。");
         return ReferencePattern()
             .Replace(text, found =>
                 knownQuestions.GetValueOrDefault(found.Groups[1].Value)?.Question.Question is { Length: <= 40 } label

@@ -10,8 +10,8 @@ internal sealed partial record StatuteChangeForm(
     [FormField("依据文件", MaxLength = 200, Hint = "决定的名称和文号")] string Document,
     [FormField("涉及条文", Optional = true, MaxLength = 200, Example = "例如：42、43", Hint = "不填则为整部法规")] string? Articles = null,
     [FormField("暂停截止日期", Optional = true, Hint = "尚未确定时不填，恢复适用后通过“更正”补填")] DateOnly? LastDay = null,
-    [FormField("取代它的法规", Optional = true, MaxLength = 100)] string? ReplacedBy = null,
-    [FormField("以它为依据的文书照常制作", Optional = true, Hint = "不勾选时，引用该法规的程序文书将无法制作")] bool KeepsPapers = false,
+    [FormField("取代其法规", Optional = true, MaxLength = 100)] string? ReplacedBy = null,
+    [FormField("以其为依据的文书照常制作", Optional = true, Hint = "不勾选时，引用该法规的程序文书将无法制作")] bool KeepsPapers = false,
     long Version = 0
 ) : IRequest
 {

@@ -101,13 +101,13 @@ internal sealed partial class ArticleSplitter
                 .ThenBy(each => each.InsertionIndex()),
         ];
         if (doubtfulLabels.Count > 0)
-            remarks.Add($"{StatuteText.FormatFirstFew([.. doubtfulLabels.Distinct()])}里有看不出是否另起一款的换行，请对照原文核对分款。");
+            remarks.Add($"{StatuteText.FormatFirstFew([.. doubtfulLabels.Distinct()])}中有无法判断是否另起一款的换行，请对照原文核对分款。");
         if (skippedLines.Count > 0)
             remarks.Add(
-                $"有{skippedLines.Count}行不属于任何一条（附件、落款或者网页上的其他文字），没有导入，第一行是“{string.Concat(skippedLines[0].EnumerateRunes().Take(40))}”。"
+                $"有{skippedLines.Count}行不属于任何一条（附件、落款或网页上的其他文字），未导入，第一行是“{string.Concat(skippedLines[0].EnumerateRunes().Take(40))}”。"
             );
         if (articles.Where(SkipsAnItem).Select(each => each.Label).ToList() is [_, ..] skipping)
-            remarks.Add($"{StatuteText.FormatFirstFew(skipping)}里各项的序号不连续，请对照原文核对。");
+            remarks.Add($"{StatuteText.FormatFirstFew(skipping)}中各项的序号不连续，请对照原文核对。");
         return new(preamble, articles, remarks);
     }
 
@@ -169,7 +169,7 @@ internal sealed partial class ArticleSplitter
             else
                 runs[^1].Add(draft);
         if (runs.Count > 1)
-            remarks.Add($"文件里有{runs.Count}段都从第一条编起，只导入了最长的一段，请核对名称是否与它相符。几部法规请分成几个文件。");
+            remarks.Add($"文件中有{runs.Count}段均从第一条开始编号，仅导入了最长的一段，请核对名称是否相符。多部法规请分文件导入。");
         return runs.MaxBy(run => run.Sum(draft => draft.Lines.Sum(line => line.Text.Length))) ?? [];
     }
 

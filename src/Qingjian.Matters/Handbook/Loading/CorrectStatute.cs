@@ -8,7 +8,7 @@ internal sealed class CorrectStatute(MattersDb db, IInstallationArea area) : Sta
         await base.Guard(entity, work)
         ?? (
             await db.Set<StatuteText>().AnyAsync(each => each.CorrectsId == entity.Id && each.State == StatuteTextState.Drafted, work.Cancellation)
-                ? Refusal.Of("statute-being-corrected", "已经有一份更正稿在等待核对。请在“导入记录”里接着修改那一份，或者先撤回它。")
+                ? Refusal.Of("statute-being-corrected", "已经有一份更正稿在等待核对。请在“导入记录”中继续修改该更正稿，或先将其撤回。")
                 : null
         );
 

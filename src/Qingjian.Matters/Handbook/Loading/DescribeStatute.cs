@@ -6,17 +6,17 @@ internal sealed class DescribeStatute(Statutes statutes, IInstallationArea area)
     internal sealed record Request(
         long Version,
         [FormField("全称", MaxLength = 100)] string Title,
-        [FormField("施行日期", Hint = "这个文本开始施行的日期。修改过的法规，填最后一次修改的施行日期")] DateOnly FirstDay,
-        [FormField("是全文", Hint = "全文会替换同一天施行的原有文本；不是全文的，只增加或者替换其中的条文")] bool Whole,
-        [FormField("最后有效日", Optional = true, Hint = "已经废止的，填废止日的前一天；仍然有效的不填")] DateOnly? LastDay = null,
-        [FormField("案由库里的简称", Optional = true, MaxLength = 100, Hint = "不填则按全称确定")] string? Name = null,
+        [FormField("施行日期", Hint = "该文本开始施行的日期。修改过的法规，填最后一次修改的施行日期")] DateOnly FirstDay,
+        [FormField("是全文", Hint = "全文会替换同一天施行的原有文本；不是全文的，只增加或替换其中的条文")] bool Whole,
+        [FormField("最后有效日", Optional = true, Hint = "已经废止的，填废止日的前一天；仍然有效的无需填写")] DateOnly? LastDay = null,
+        [FormField("案由库中的简称", Optional = true, MaxLength = 100, Hint = "不填则按全称确定")] string? Name = null,
         [FormField("制定机关", Optional = true, MaxLength = 100)] string? Issuer = null,
-        [FormField("题注或者文号", Optional = true, MaxLength = StatuteHead.LongestNote)] string? Document = null
+        [FormField("题注或文号", Optional = true, MaxLength = StatuteHead.LongestNote)] string? Document = null
     ) : IRequest;
 
     /// <summary>Refuses first and last days that no law can have.</summary>
     public static Refusal? ValidateDays(DateOnly? first, DateOnly? last) =>
-        first?.Year is < 1949 or > 2200 ? Refusal.OfField("statute-days", "firstDay", "施行日期的年份不对，请改正。")
+        first?.Year is < 1949 or > 2200 ? Refusal.OfField("statute-days", "firstDay", "施行日期的年份不正确，请改正。")
         : last < first || last?.Year > 2200 ? Refusal.OfField("statute-days", "lastDay", "最后有效日不能早于施行日期，年份也要正确，请改正。")
         : null;
 

@@ -4,12 +4,12 @@ namespace Qingjian.Matters.Handbook.Loading;
 internal sealed class ImportStatute(MattersDb db, Workflow<StatuteText> workflow, Statutes statutes, Rulebook book, IInstallationArea area, FileStore files)
 {
     public const int MaxPasteLength = 50_000;
-    public const string NoArticlesMessage = "没有找到条文。每条要以“第×条”开头，另起一行。";
+    public const string NoArticlesMessage = "未找到条文。每条须以“第×条”开头，另起一行。";
 
     internal sealed record PasteRequest(
         [FormField("法规名称", MaxLength = 100, Example = "例如：生态环境法典")] string Law,
-        [FormField("条文", MaxLength = MaxPasteLength, Hint = "可以粘贴一条或者几条。每条以“第×条”开头，每款、每项各占一行")] string Text,
-        [FormField("施行日期", Optional = true, Hint = "不填则补入这部法规现有的最新版本；还没有任何版本的要填")] DateOnly? FirstDay = null
+        [FormField("条文", MaxLength = MaxPasteLength, Hint = "可以粘贴一条或几条。每条以“第×条”开头，每款、每项各占一行")] string Text,
+        [FormField("施行日期", Optional = true, Hint = "不填则补入该法规现有的最新版本；尚无任何版本时必填")] DateOnly? FirstDay = null
     );
 
     /// <param name="Faults">The faults to fix before the text can be confirmed.</param>
@@ -48,9 +48,9 @@ internal sealed class ImportStatute(MattersDb db, Workflow<StatuteText> workflow
         (text.FirstDay, text.LastDay) = (day, knownPeriods.Find(each => each.First == day).Last);
         string?[] remarks =
         [
-            head.Titled ? null : "文件里没有找到标题，名称取自文件名，请核对。",
+            head.Titled ? null : "文件中未找到标题，名称取自文件名，请核对。",
             remark,
-            whole && !head.Ends ? "最后几条里没有“自×年×月×日起施行”，文件可能不完整，请核对最后一条。" : null,
+            whole && !head.Ends ? "最后几条中没有“自×年×月×日起施行”，文件可能不完整，请核对最后一条。" : null,
         ];
         text.SetArticles(parsed.Articles, db.Caller, db.Now).Remarks = [.. remarks.OfType<string>(), .. parsed.Remarks];
         await workflow.Commit(
@@ -73,7 +73,7 @@ internal sealed class ImportStatute(MattersDb db, Workflow<StatuteText> workflow
         if (parsed.Articles.Count == 0)
             return Refusal.OfField("statute-no-articles", "text", NoArticlesMessage);
         if ((request.FirstDay ?? statutes.Versions(name).LastOrDefault()?.InForceFrom) is not { } day)
-            return Refusal.OfField("statute-days", "firstDay", $"《{name}》还没有任何版本，请填写这些条文的施行日期。");
+            return Refusal.OfField("statute-days", "firstDay", $"《{name}》尚无任何版本，请填写这些条文的施行日期。");
         var text = new StatuteText
         {
             Id = NewId.Make(),

@@ -25,7 +25,7 @@ internal sealed class MendArticles(IInstallationArea area) : StatuteAct<MendArti
             if (ArticleSplitter.ParseLabel(typed) is { } label && entity.Articles.Any(each => each.Label == label))
                 removedLabels.Add(label);
             else
-                return Refusal.OfField("statute-article", "remove", $"文本里没有“{typed}”。请写成“第5条”的样子，几条之间用顿号隔开。");
+                return Refusal.OfField("statute-article", "remove", $"文本中没有“{typed}”。请按“第5条”的格式填写，几条之间用顿号隔开。");
         if (parsed.Articles.Count == 0 && (removedLabels.Count == 0 || !string.IsNullOrWhiteSpace(request.Text)))
             return Refusal.OfField("statute-no-articles", "text", ImportStatute.NoArticlesMessage);
         List<string> pastedLabels = [.. parsed.Articles.Select(each => each.Label)];
@@ -38,7 +38,7 @@ internal sealed class MendArticles(IInstallationArea area) : StatuteAct<MendArti
                 .ThenBy(each => each.InsertionIndex()),
         ];
         if (articles.Count == 0)
-            return Refusal.OfField("statute-article", "remove", "不能删去全部条文。这个文本不要了，请撤回。");
+            return Refusal.OfField("statute-article", "remove", "不能删去全部条文。如不再需要该文本，请撤回。");
         entity.SetArticles(articles, work.Caller, work.Now).Remarks = [.. entity.Remarks, .. parsed.Remarks];
         string[] historyParts =
         [

@@ -125,12 +125,12 @@ internal static class ShowStatuteTexts
     private static IEnumerable<string> ListWarnings(StatuteText text, List<Statute> versions, CatalogueCheck? check)
     {
         if (check is { Agreeing: 0, Unchecked: 0, Differences.Count: 0 } && versions.Count == 0)
-            yield return $"案由库里没有引用“{text.Name}”的案由。程序性的法规本来如此；其他的请核对简称是否与案由库一致。";
+            yield return $"案由库中没有引用“{text.Name}”的案由。程序性法规属正常情况；其他法规请核对简称是否与案由库一致。";
         if (text.Whole && check?.Missing.FirstOrDefault(law => law.Name == text.Name) is { } missing)
-            yield return $"有{missing.Causes}个案由引用的是这部法规在其他日期的文本，启用后仍然核对不了。请核对施行日期和最后有效日。";
+            yield return $"有{missing.Causes}个案由引用的是该法规在其他日期的文本，启用后仍无法核对。请核对施行日期和最后有效日。";
         if (text.FirstDay is { } day && versions.FindLast(each => each.InForceFrom < day) is { } old && old.HoldsOn(day))
             yield return $"启用后，{BeijingTime.InChinese(old.InForceFrom)}起施行的版本只用于{BeijingTime.InChinese(day)}以前的行为。"
-                + (text.Whole ? "" : $"此后只有这{text.ArticleCount}条可以引用原文；只是补录或者改正条文的，请把施行日期改成与原版本相同。");
+                + (text.Whole ? "" : $"此后只有这{text.ArticleCount}条可以引用原文；只是补录或改正条文的，请将施行日期改成与原版本相同。");
     }
 
     private static string NormaliseLine(string line) => StatuteNames.ToHalfWidth(line).Replace(" ", "", StringComparison.Ordinal);

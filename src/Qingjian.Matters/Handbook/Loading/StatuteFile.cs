@@ -16,10 +16,10 @@ internal static partial class StatuteFile
     public const int MaxCharacters = 1_000_000;
 
     private const int MaxLines = 100_000;
-    private const string DownloadAdvice = "请从国家法律法规数据库下载 Word 版，或者用 Word、WPS 另存为 .docx 后再导入。";
+    private const string DownloadAdvice = "请从国家法律法规数据库下载 Word 版，或用 Word、WPS 另存为 .docx 后再导入。";
 
     public static Refusal TooLarge { get; } =
-        Refusal.Of("statute-too-large", $"一个文件不能超过{MaxBytes >> 20} MB、{MaxCharacters / 10_000}万字。请一部法规一个文件，并删去图片和附件。");
+        Refusal.Of("statute-too-large", $"一个文件不能超过{MaxBytes >> 20} MB、{MaxCharacters / 10_000}万字。请将每部法规单独存为一个文件，并删去图片和附件。");
 
     [GeneratedRegex("<(?:!doctype html|html|body|div|p|br|meta)[ >/\r\n]", RegexOptions.IgnoreCase)]
     private static partial Regex Tag { get; }
@@ -33,9 +33,9 @@ internal static partial class StatuteFile
             return TooLarge;
         var read = ArticleSplitter.Split(lines);
         if (read.Articles.Count == 0)
-            return Refusal.Of("statute-no-articles", $"文件里没有找到以“第×条”开头的条文。不分条的决定、通知，以及扫描的图片，不能导入。{DownloadAdvice}");
+            return Refusal.Of("statute-no-articles", $"文件中未找到以“第×条”开头的条文。不分条的决定、通知，以及扫描的图片，不能导入。{DownloadAdvice}");
         if (read.Articles.FirstOrDefault(each => each.Paragraphs.Any(line => line.Contains('\uFFFD', StringComparison.Ordinal))) is { } garbled)
-            return Refusal.Of("statute-garbled", $"{garbled.Label}里有乱码。{DownloadAdvice}");
+            return Refusal.Of("statute-garbled", $"{garbled.Label}中有乱码。{DownloadAdvice}");
         return read;
     }
 
@@ -43,9 +43,9 @@ internal static partial class StatuteFile
     {
         var content = bytes.AsSpan();
         if (content.StartsWith("%PDF"u8))
-            return Refusal.Of("statute-file", $"这是 PDF 文件，读不出分款。{DownloadAdvice}");
+            return Refusal.Of("statute-file", $"这是 PDF 文件，无法识别分款。{DownloadAdvice}");
         if (bytes is [0xD0, 0xCF, 0x11, 0xE0, ..] || content.StartsWith("{\\rtf"u8))
-            return Refusal.Of("statute-file", "这是旧格式（.doc、.wps、.rtf）或者加了密码的文件。请用 Word、WPS 打开，另存为不带密码的 .docx 后再导入。");
+            return Refusal.Of("statute-file", "这是旧格式（.doc、.wps、.rtf）或设有密码的文件。请用 Word、WPS 打开，另存为不带密码的 .docx 后再导入。");
         if (content.StartsWith("PK"u8))
             try
             {
@@ -55,10 +55,10 @@ internal static partial class StatuteFile
             }
             catch (Exception fault) when (fault is InvalidDataException or XmlException or IOException or NotSupportedException or ArgumentException)
             {
-                return Refusal.Of("statute-file", $"这不是 Word 文档，或者文件已经损坏；压缩包请先解开。{DownloadAdvice}");
+                return Refusal.Of("statute-file", $"这不是 Word 文档，或文件已经损坏；压缩包请先解压。{DownloadAdvice}");
             }
         if (EncodedText.Read(WrappedPage.ExtractPage(bytes)) is not { } text || text.Contains('\0', StringComparison.Ordinal))
-            return Refusal.Of("statute-file", $"读不出这个文件的文字。可以导入 Word 文档（.docx）、网页（.html）和文本文件（.txt）。{DownloadAdvice}");
+            return Refusal.Of("statute-file", $"无法识别该文件的文字。可以导入 Word 文档（.docx）、网页（.html）和文本文件（.txt）。{DownloadAdvice}");
         return StripTags(text);
     }
 

@@ -62,11 +62,11 @@ internal sealed partial record StatuteHead(string Title, bool Titled, string Iss
     public (DateOnly? Day, string? Remark) InferFirstDay(IReadOnlyList<DateOnly> knownFirstDays)
     {
         if (Stated is { } stated && (Changed is null ? !knownFirstDays.Any(day => day > stated) : stated >= Changed))
-            return (stated, Changed is null ? "文件没有题注，施行日期取自最后几条。这部法规如果修改过，请改成最后一次修改的施行日期。" : null);
+            return (stated, Changed is null ? "文件没有题注，施行日期取自最后几条。该法规如果修改过，请改成最后一次修改的施行日期。" : null);
         return
             Changed is { } changed
             && knownFirstDays.Where(day => day >= changed && day <= changed.AddDays(MaxDaysUntilInForce)).Distinct().ToList() is [var only]
-            ? (only, $"文件没有写明{BeijingTime.InChinese(changed)}的文本从哪天起施行。施行日期按系统里已有的记载填为{BeijingTime.InChinese(only)}，请核对。")
+            ? (only, $"文件未写明{BeijingTime.InChinese(changed)}的文本的施行日期。施行日期按系统中已有的记载填为{BeijingTime.InChinese(only)}，请核对。")
             : (null, null);
     }
 

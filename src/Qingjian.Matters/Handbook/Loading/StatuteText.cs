@@ -84,14 +84,14 @@ internal sealed class StatuteText : IStateful<StatuteTextState>, IInstallationWi
     {
         var faults = new List<string>();
         if (FirstDay is null)
-            faults.Add("还没有施行日期。请在“修改登记内容”里填写这个文本开始施行的日期；修改过的法规，填最后一次修改的施行日期。");
+            faults.Add("尚未填写施行日期。请在“修改登记内容”中填写该文本开始施行的日期；修改过的法规，填最后一次修改的施行日期。");
         if (Articles.GroupBy(each => each.Label).Where(same => same.Count() > 1).Select(same => same.Key).ToList() is [_, ..] duplicateLabels)
-            faults.Add($"{FormatFirstFew(duplicateLabels)}出现了不止一次。请在“改正条文”里粘贴正确的条文。");
+            faults.Add($"{FormatFirstFew(duplicateLabels)}重复出现。请在“改正条文”中粘贴正确的条文。");
         if (Articles.Where(each => each.Paragraphs.Count == 0).Select(each => each.Label).ToList() is [_, ..] empty)
-            faults.Add($"{FormatFirstFew(empty)}没有内容。请在“改正条文”里粘贴或者删去。");
+            faults.Add($"{FormatFirstFew(empty)}没有内容。请在“改正条文”中粘贴或删去。");
         var numbers = Articles.Where(each => each.InsertionIndex() == 0).Select(each => each.Number ?? 0).ToList();
         if (Whole && Enumerable.Range(1, numbers.DefaultIfEmpty().Max()).Except(numbers).Select(number => $"第{number}条").ToList() is [_, ..] gaps)
-            faults.Add($"缺少{FormatFirstFew(gaps)}。请在“改正条文”里补上；本来就只是节选的，请在“修改登记内容”里改为不是全文。");
+            faults.Add($"缺少{FormatFirstFew(gaps)}。请在“改正条文”中补上；如本为节选，请在“修改登记内容”中改为不是全文。");
         return faults;
     }
 

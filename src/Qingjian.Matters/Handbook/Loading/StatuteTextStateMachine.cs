@@ -15,7 +15,7 @@ internal static class StatuteTextStateMachine
 
     /// <summary>A text applies to the whole installation, so only posts whose jurisdiction covers the whole installation may import or change a text.</summary>
     public static async Task<Refusal?> CheckMayEditStatutes(this IInstallationArea area, CancellationToken ct) =>
-        await area.CheckCovered("法规文本启用后", "法制审核导入，再由这一级的另一名法制审核或者局领导核对", ct) is { } refusal
+        await area.CheckCovered("法规文本启用后", "法制审核导入，再由该级的另一名法制审核或局领导核对", ct) is { } refusal
             ? Refusal.OfCaller("statute-beyond-area", refusal.Message)
             : null;
 

@@ -56,7 +56,7 @@ internal static class MakeAudit
             .Select(each => new FoundProblem(each.Question.Id, each.Question.Question, each.Answer!.Note.Trim()))
             .ToList();
         if (problems.Count > 0 && (request.MendBy is not { } until || until < today))
-            return Refusal.OfField("audit-mend-by", "mendBy", $"自查发现{problems.Count}个问题，请填写今天或者以后的整改期限。");
+            return Refusal.OfField("audit-mend-by", "mendBy", $"自查发现{problems.Count}个问题，请填写今天或以后的整改期限。");
         var audit = new SelfAudit
         {
             Id = NewId.Make(),
@@ -74,7 +74,7 @@ internal static class MakeAudit
         };
         await workflow.Commit(
             audit,
-            workflow.BeginCreate(audit, "make", problems.Count > 0 ? $"提交自查，发现{problems.Count}个问题" : "提交自查，没有发现问题", ct)
+            workflow.BeginCreate(audit, "make", problems.Count > 0 ? $"提交自查，发现{problems.Count}个问题" : "提交自查，未发现问题", ct)
         );
         return new CreatedAudit(audit.Id, audit.State, problems.Count);
     }

@@ -18,7 +18,7 @@ internal sealed class MendProblem(FileStore files) : EntityAction<SelfAudit, Men
         var description = UserInput.Text(request.Mended);
         var attached = request.FileIds.Distinct().ToList();
         if ((await files.Find(attached, work.Cancellation)).Count != attached.Count)
-            return Refusal.OfField("file-missing", "fileIds", "有附件没有找到，请重新上传后再提交。");
+            return Refusal.OfField("file-missing", "fileIds", "部分附件未找到，请重新上传后再提交。");
         entity.Problems =
         [
             .. entity.Problems.Select(each => each == problem ? each with { Mended = description, MendedAt = work.Now, FileIds = attached } : each),

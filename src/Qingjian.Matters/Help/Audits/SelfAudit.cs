@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Help.Audits;
 
 internal enum AuditState
 {
-    [Label("没有问题", Tone.Good)]
+    [Label("未发现问题", Tone.Good)]
     Clean,
 
     [Label("待整改", Tone.Near)]

@@ -4,9 +4,7 @@ namespace Qingjian.Matters.Help.Lessons;
 internal sealed class ConfirmLesson : EntityAction<Lesson, EmptyRequest>
 {
     public override Task<Refusal?> Guard(Lesson entity, UnitOfWork work) =>
-        Task.FromResult(
-            entity.Readers.Any(reader => work.Caller.Is(reader.PersonId)) ? Refusal.OfCaller("lesson-read", "您已经确认学过，不用再次确认。") : null
-        );
+        Task.FromResult(entity.Readers.Any(reader => work.Caller.Is(reader.PersonId)) ? Refusal.OfCaller("lesson-read", "您已确认学习，无需再次确认。") : null);
 
     public override Task<Refusal?> Execute(Lesson entity, EmptyRequest request, UnitOfWork work)
     {

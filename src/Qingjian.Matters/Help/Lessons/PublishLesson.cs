@@ -15,7 +15,7 @@ internal static class PublishLesson
         [FormField<Lesson>] string Text,
         [FormField("学习期限", DaysAhead = 365, Code = "lesson-due")] DateOnly DueOn,
         [FormField("附件", Optional = true, Hint = "课件、标准全文。")] IReadOnlyList<string> FileIds,
-        [FormField("行业", Optional = true, Hint = "不选就是管辖范围内的全部在产企业。", Example = "全部行业")] IReadOnlyList<string> Industries,
+        [FormField("行业", Optional = true, Hint = "不选表示管辖范围内的全部在产企业。", Example = "全部行业")] IReadOnlyList<string> Industries,
         [FormField("标签", Optional = true, Example = "不按标签")] string? Label = null
     );
 
@@ -39,7 +39,7 @@ internal static class PublishLesson
     {
         var attached = request.FileIds.Distinct().ToList();
         if ((await files.Find(attached, ct)).Count != attached.Count)
-            return Refusal.OfField("file-missing", "fileIds", "有附件没有找到，请重新上传后再发布。");
+            return Refusal.OfField("file-missing", "fileIds", "部分附件未找到，请重新上传后再发布。");
         var labelledIds = request.Label is { } label ? await db.Segments.Where(m => m.Name == label).Select(m => m.EnterpriseId).ToHashSetAsync(ct) : null;
         var firms = (await sources.AllEnterprises(ct))
             .Where(firm => firm.State == EnterpriseState.Operating && labelledIds?.Contains(firm.Id) != false)
@@ -50,8 +50,8 @@ internal static class PublishLesson
                 "lesson-for",
                 "industries",
                 firms.Count == 0
-                    ? "管辖范围内没有符合条件的在产企业，请改选行业或者标签。"
-                    : $"符合条件的在产企业有{firms.Count}家，一次最多{MaxEnterprises}家，请按行业或者标签分批发布。"
+                    ? "管辖范围内没有符合条件的在产企业，请改选行业或标签。"
+                    : $"符合条件的在产企业有{firms.Count}家，一次最多{MaxEnterprises}家，请按行业或标签分批发布。"
             );
         var lessons = firms.ConvertAll(firm => new Lesson
         {

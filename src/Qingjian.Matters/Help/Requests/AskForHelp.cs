@@ -10,7 +10,7 @@ internal static class AskForHelp
     internal sealed record Request(
         [FormField("主题", MaxLength = 50, Example = "例如：危废贮存间怎样整改")] string Topic,
         [FormField("咨询内容", MaxLength = 2000)] string Question,
-        [FormField("希望上门的日期", Optional = true, Hint = "只要书面答复的留空", DaysAhead = 365, Code = "help-day")] DateOnly? WantedOn = null,
+        [FormField("希望上门的日期", Optional = true, Hint = "仅需书面答复时留空", DaysAhead = 365, Code = "help-day")] DateOnly? WantedOn = null,
         string? EnterpriseId = null
     );
 

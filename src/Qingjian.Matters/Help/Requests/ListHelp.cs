@@ -29,6 +29,6 @@ internal static class ListHelp
         ["dueAt"] = new("答复期限") { IsRunning = row => row.State is HelpState.Waiting },
         ["day"] = new("约定日期") { EmptyText = "未约定" },
         ["visitors"] = new("前往人员", 20) { Hidden = true },
-        ["advice"] = new("答复或者建议", 60) { Hidden = true },
+        ["advice"] = new("答复或建议", 60) { Hidden = true },
     };
 }

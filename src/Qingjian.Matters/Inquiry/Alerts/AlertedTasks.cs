@@ -92,7 +92,7 @@ internal static class AlertedTasks
                 if (alert.State != AlertState.On || !correction.Changed(nameof(AlertMode.Element), nameof(AlertMode.Label)))
                     return null;
                 if (label is not null && !await correction.Get<MattersDb>().Segments.AnyAsync(each => each.Name == label, correction.Work.Cancellation))
-                    return Refusal.OfField("alert-label", "label", "没有企业带这个标签，请核对名称。");
+                    return Refusal.OfField("alert-label", "label", "没有企业带该标签，请核对名称。");
                 correction.Work.Publish(
                     new AlertChanged(alert.Title, alert.Division, correction.GetOldValue(each => each.Element), correction.GetOldValue(each => each.Label))
                 );

@@ -16,8 +16,8 @@ internal sealed class BeginAlert(MattersDb db, AlertsInForce alerts, Workflow<Al
 {
     internal sealed record Request(
         [FormField<AlertMode>(Example = "例如：重污染天气橙色预警")] string Title,
-        [FormField<AlertMode>(Optional = true, Hint = "不选就是全部")] AlertElement? Element = null,
-        [FormField<AlertMode>(Optional = true, Hint = "只涉及带这个标签的企业；不填就是全部")] string? Label = null
+        [FormField<AlertMode>(Optional = true, Hint = "不选表示全部")] AlertElement? Element = null,
+        [FormField<AlertMode>(Optional = true, Hint = "只涉及带该标签的企业；不填表示全部")] string? Label = null
     );
 
     /// <param name="Tasks">The number of open tasks whose time limits were shortened.</param>
@@ -29,7 +29,7 @@ internal sealed class BeginAlert(MattersDb db, AlertsInForce alerts, Workflow<Al
     {
         var label = UserInput.Text(request.Label) is { Length: > 0 } typed ? typed : null;
         if (label is not null && !await db.Segments.AnyAsync(each => each.Name == label, ct))
-            return Refusal.OfField("alert-label", "label", "没有企业带这个标签，请核对名称。");
+            return Refusal.OfField("alert-label", "label", "没有企业带该标签，请核对名称。");
         var alert = new AlertMode
         {
             Id = NewId.Make(),

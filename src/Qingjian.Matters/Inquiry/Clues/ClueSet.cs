@@ -20,7 +20,7 @@ internal sealed class ClueSet(MattersDb db, InquiryLaw law) : IStoredDataset
         Measures =
         [
             Measure.Count<Row>("count", "线索数", "条", "登记的线索", _ => true),
-            Measure.Rate<Row>("case-rate", "线索成案率", "已立案或者已当场处罚的线索 ÷ 登记的线索", row =>
+            Measure.Rate<Row>("case-rate", "线索成案率", "已立案或已当场处罚的线索 ÷ 登记的线索", row =>
                 row.State == ClueState.Filed || row.State == ClueState.Punished
             ),
         ],

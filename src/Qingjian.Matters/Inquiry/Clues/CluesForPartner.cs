@@ -119,7 +119,7 @@ internal sealed class CluesForPartner(
                 [Due] = clue.TransferOutcomeBy,
                 [Attached] = string.Join(
                     '、',
-                    sentFiles.Select(file => file.Name).Concat(withheldCount > 0 ? [$"另有{withheldCount}个过大或者涉及举报人，没有附上"] : [])
+                    sentFiles.Select(file => file.Name).Concat(withheldCount > 0 ? [$"另有{withheldCount}个过大或涉及举报人，未附上"] : [])
                 ),
             },
             sentFiles.ConvertAll(file => new AttachedFile(file.Id, file.Size))

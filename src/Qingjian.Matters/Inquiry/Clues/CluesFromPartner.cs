@@ -23,7 +23,7 @@ internal sealed class CluesFromPartner(
     public async Task<TakenRow> FindOutcome(PartnerRow row, CancellationToken ct) =>
         await FindClue(row, ct) is { } clue ? new($"/clues/{clue.Id}", Refused: null)
         : Cell(row, Kind) == Handed ? new(Path: null, Refused: null)
-        : new(Path: null, $"没有找到移送给{row.From.Name}的线索{Cell(row, TheirNumber)}，它可能已经改送别的单位。");
+        : new(Path: null, $"未找到移送给{row.From.Name}的线索{Cell(row, TheirNumber)}，可能已改送其他单位。");
 
     public async Task HandleEvent(PartnerRow message, CancellationToken ct)
     {
@@ -37,7 +37,7 @@ internal sealed class CluesFromPartner(
                     $"收到{message.From.Name}用交换包移送的线索{Cell(message, Number)}",
                     ct
                 )
-                : workflow.BeginChange(clue, "sent-again", $"{message.From.Name}重新发来这条线索，请核对有没有更正", ct);
+                : workflow.BeginChange(clue, "sent-again", $"{message.From.Name}重新发来该条线索，请核对是否有更正", ct);
             foreach (var file in await files.FindNamed(message.FileIds, ct))
                 work.Audit.AttachFile(file.Id, file.Sha256, file.Size);
             string[] told =

@@ -12,7 +12,7 @@ internal enum Designation
 /// <summary>指定管辖: recorded by the arbiter, or according to the arbiter's letter. The clue returns to this bureau or goes to the other body.</summary>
 internal sealed class DesignateClue(TransferClue transfer) : EntityAction<Clue, DesignateClue.Request>
 {
-    internal sealed record Request(long Version, [FormField("管辖单位")] Designation To, [FormField("理由或者指定管辖的文号", MaxLength = 2000)] string Reason)
+    internal sealed record Request(long Version, [FormField("管辖单位")] Designation To, [FormField("理由或指定管辖的文号", MaxLength = 2000)] string Reason)
         : IRequest,
             IHasReason;
 
@@ -23,7 +23,7 @@ internal sealed class DesignateClue(TransferClue transfer) : EntityAction<Clue, 
         new("dispute-none", "有等待指定的管辖争议", "", it => it.Clue.Dispute is not { Outcome: null }, "没有等待指定的管辖争议。"),
         new("dispute-party", "由报请的机关指定", "", it =>
             it.Clue.Dispute!.ArbiterDivision?.StartsWith(it.Work.Caller.Division, StringComparison.Ordinal) == false
-                ? $"由{it.Clue.Dispute.Arbiter}指定，请等待它的决定。"
+                ? $"由{it.Clue.Dispute.Arbiter}指定，请等待其决定。"
                 : null
         ),
         ClueRules.NotInCase.For<(Clue Clue, UnitOfWork Work)>(it => it.Clue),

@@ -9,7 +9,7 @@ internal sealed class DismissClue(ClueRegister register) : EntityAction<Clue, Di
     internal sealed record Request(
         long Version,
         [FormField<Clue>("理由", Property = nameof(Clue.Opinion))] string Reason,
-        [FormField<Clue>(Optional = true, Hint = "可以以后再补。")] string? Reply
+        [FormField<Clue>(Optional = true, Hint = "可稍后补充。")] string? Reply
     ) : IRequest, IHasReason;
 
     public override Task<Refusal?> Guard(Clue entity, UnitOfWork work) => ClueRules.NotInCase.Check(entity);

@@ -15,7 +15,7 @@ internal sealed class DisputeClue(IOfficers officers) : EntityAction<Clue, Dispu
         long Version,
         [FormField("对方单位", Picker = Picker.Unit, MaxLength = 60)] string With,
         [FormField("争议的理由", MaxLength = 2000)] string Reason,
-        [FormField("报请的机关", Picker = Picker.Unit, MaxLength = 60, Optional = true, Hint = "不填为本系统中的上一级生态环境局")] string? Arbiter = null
+        [FormField("报请的机关", Picker = Picker.Unit, MaxLength = 60, Optional = true, Hint = "不填默认为本系统中的上一级生态环境局")] string? Arbiter = null
     ) : IRequest, IHasReason;
 
     public override Task<bool> IsOffered(Clue entity, UnitOfWork work) => Task.FromResult(entity is { Dispute: null, TransferReceivedOn: null });
@@ -23,8 +23,8 @@ internal sealed class DisputeClue(IOfficers officers) : EntityAction<Clue, Dispu
     private static readonly Rule<Clue>[] Rules =
     [
         ClueRules.NotInCase,
-        new("dispute-received", "对方还没有签收", "", it =>
-            it.TransferReceivedOn is null ? null : $"{it.TransferredTo}已经签收；它不接受的，由它报请指定管辖。"
+        new("dispute-received", "对方尚未签收", "", it =>
+            it.TransferReceivedOn is null ? null : $"{it.TransferredTo}已经签收；如其不接受，应由其报请指定管辖。"
         ),
         new("dispute-known", "只报请一次", "", it => it.Dispute is { } known ? $"已经报请{known.Arbiter}指定管辖，不能再次报请。" : null),
     ];
@@ -39,7 +39,7 @@ internal sealed class DisputeClue(IOfficers officers) : EntityAction<Clue, Dispu
                 ? null
                 : await officers.FindCovering(area[..Math.Min(4, area.Length - 2)].PadRight(6, '0'), OrganisationKind.Bureau, work.Cancellation);
         if (superior is null && typedArbiter.Length == 0)
-            return Refusal.OfField("dispute-arbiter", "arbiter", "本系统中没有上一级机关，请写明报请哪个机关指定。");
+            return Refusal.OfField("dispute-arbiter", "arbiter", "本系统中没有上一级机关，请填写报请指定管辖的机关。");
         entity.Dispute = new(request.With.Trim(), superior?.Name ?? typedArbiter, superior?.Division, work.Now);
         work.AddHistory($"与{entity.Dispute.With}对管辖有争议，报请{entity.Dispute.Arbiter}指定");
         return null;

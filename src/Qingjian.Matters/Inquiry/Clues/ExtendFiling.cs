@@ -10,8 +10,8 @@ internal sealed class ExtendFiling(FilingClock clock, Clocks clocks, IPostHolder
             new("filing-extended-already", "立案期限只延长一次", "生态环境行政处罚办法第十八条", it =>
                 it.Clue.FilingExtended ? "立案期限已经延长过一次，依法不能再延长。" : null
             ),
-            new("extension-late", "立案期限还没有届满", "生态环境行政处罚办法第十八条", it => clock.CheckExtension(it.Clue.FilingFrom, it.Work.Today)),
-            new("own-approval", "有另一位局领导的，不由经办人自己批准", "", async it =>
+            new("extension-late", "立案期限尚未届满", "生态环境行政处罚办法第十八条", it => clock.CheckExtension(it.Clue.FilingFrom, it.Work.Today)),
+            new("own-approval", "如有其他局领导，经办人不能自行批准", "", async it =>
                 it.Clue.IsHandledBy(it.Work.Caller) ? await holders.CheckOwnApproval(Permission.ApproveFiling, it.Clue.Division, it.Work) : null
             ),
         ];

@@ -51,35 +51,35 @@ internal sealed partial class ImportAssignments(
 
     public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
-            new(Number, "上级给的编号；同一编号的同一对象只登记一次。", Required: true, Example: "DB2026120001", Width: 22)
+            new(Number, "上级编号；同一编号的同一对象只登记一次。", Required: true, Example: "DB2026120001", Width: 22)
             {
                 Also = ["线索编号", "督办单编号", "督办单号", "督办编号", "任务编号", "推送编号", "问题编号", "编号"],
             },
-            new(From, "表里没有的，在页面上统一填写。", Required: true, Width: 24)
+            new(From, "如表中没有，可在页面上统一填写。", Required: true, Width: 24)
             {
                 Also = ["推送单位", "下发单位", "督办单位", "派发单位", "来源单位", "来源"],
             },
             new(Kind, "线索、督办单、任务等，记在事项的前面。", Width: 12) { Also = ["线索类型", "督办类型", "任务类型", "问题类型", "类别", "类型"] },
-            new(Target, "企业名称，或者被反映的地方。", Required: true, Width: 30)
+            new(Target, "企业名称，或被反映的地点。", Required: true, Width: 30)
             {
                 Also = ["企业名称", "单位名称", "污染源名称", "排污单位", "检查对象", "任务对象"],
             },
-            new(Code, "有的按它找企业。", Width: 22) { Also = ["信用代码", "社会信用代码"] },
-            new(Division, "没有登记的对象才要填：县（市、区）的名称或者6位代码。", Width: 14)
+            new(Code, "如有，据此匹配企业。", Width: 22) { Also = ["信用代码", "社会信用代码"] },
+            new(Division, "仅未登记的对象需填写：县（市、区）的名称或6位代码。", Width: 14)
             {
                 Also = ["所在区县", "所属区县", "县区", "行政区", "县（市、区）"],
             },
-            new(Place, "不填的按企业的地址，或者只记区县。", Width: 30) { Also = ["地址", "详细地址", "企业地址"] },
-            new(Element, "不填为其他。", Choices: [.. law.Sources(db.Today).Elements.Select(each => each.Name)], Width: 10) { Also = ["要素", "污染类型"] },
-            new(Content, "要核查或者办理什么。", Required: true, Width: 60)
+            new(Place, "不填时按企业的地址，或仅记录区县。", Width: 30) { Also = ["地址", "详细地址", "企业地址"] },
+            new(Element, "不填默认为其他。", Choices: [.. law.Sources(db.Today).Elements.Select(each => each.Name)], Width: 10) { Also = ["要素", "污染类型"] },
+            new(Content, "需核查或办理的事项。", Required: true, Width: 60)
             {
                 Also = ["线索内容", "线索描述", "问题描述", "督办内容", "督办事项", "任务内容", "任务要求", "交办内容", "异常情况", "内容"],
             },
-            new(Received, "立案期限从这天起算；不填为导入当天。", Example: "2026-12-01", Width: 14)
+            new(Received, "立案期限从这天起算；不填默认为导入当天。", Example: "2026-12-01", Width: 14)
             {
                 Also = ["推送时间", "推送日期", "下发时间", "下发日期", "督办时间", "交办时间", "派发时间", "签收日期"],
             },
-            new(Due, "上级要求反馈的最后一天。", Example: "2026-12-08", Width: 14)
+            new(Due, "上级要求的反馈截止日期。", Example: "2026-12-08", Width: 14)
             {
                 Also = ["反馈时限", "办理期限", "办理时限", "截止时间", "截止日期", "完成时限", "答复期限"],
             },
@@ -121,18 +121,18 @@ internal sealed partial class ImportAssignments(
             if (number.Length > 0 && !placeByKey.TryAdd(key, row.DescribePlace()) && existingClue is null)
                 cells.AddFault(Number, $"与{placeByKey[key]}的编号和对象相同。");
             else if (existingClue is not null && due is not null && due != existingClue.AnswerBy)
-                cells.AddFault(Due, $"已经登记为{existingClue.Number}，但反馈期限与登记的不同。请在那条线索上点“登记来函”更正。");
+                cells.AddFault(Due, $"已经登记为{existingClue.Number}，但反馈期限与登记的不同。请在该线索上点击“登记来函”更正。");
             else if (existingClue is not null)
                 cells.MarkKnown(Number, $"已经登记为{existingClue.Number}。");
             var ownCounty = db.Caller.Division.Length >= 6 && cells.Optional(Division) is null;
             var division = firm?.Division ?? (ownCounty ? db.Caller.DivisionCode : cells.ReadDivision(Division, divisions, db.Caller.Division));
             if (division.Length == 0)
-                cells.AddFault(Division, "这个对象没有登记，请填写它所在的区县。");
-            cells.ReportFilled(Received, db.Today, "没有填写，从导入当天起算。");
+                cells.AddFault(Division, "该对象未登记，请填写其所在的区县。");
+            cells.ReportFilled(Received, db.Today, "未填写，从导入当天起算。");
             if (due < received)
                 cells.AddFault(Due, "反馈期限早于交办日期，请核对。");
             else if (due < db.Today)
-                cells.Note(Due, "期限已经过去，导入后显示为逾期。");
+                cells.Note(Due, "期限已过，导入后显示为逾期。");
             var newClue = new NewClue
             {
                 SourceCode = Clue.FromAbove,
@@ -177,7 +177,7 @@ internal sealed partial class ImportAssignments(
         if (owners.AskAboutSimilar(cells, Target, cells.Text(Code)) is { } similar)
             return similar;
         if (cells.Optional(Target) is not null)
-            cells.Note(Target, "档案里没有这个对象，按表里的名称登记；是已登记的企业的，导入后可以在线索上更正。");
+            cells.Note(Target, "档案中没有该对象，按表中的名称登记；如为已登记企业，导入后可以在线索上更正。");
         return null;
     }
 
@@ -201,7 +201,7 @@ internal sealed partial class ImportAssignments(
                 : null;
         if (due is null)
             return ReadDay(cells, Due);
-        cells.Note(Due, $"从交办日期算，记为{BeijingTime.InChinese(due.Value)}。");
+        cells.Note(Due, $"自交办日期起算，记为{BeijingTime.InChinese(due.Value)}。");
         return due;
     }
 

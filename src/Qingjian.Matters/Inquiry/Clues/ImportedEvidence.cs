@@ -44,13 +44,13 @@ internal sealed class FollowWithdrawnVerdict(MattersDb db, IExceedances exceedan
             if (clue is { State: ClueState.Registered or ClueState.Verified, CaseId: null } && cards.All(card => card.ValueNow is null))
                 await workflow.Run<DismissClue, DismissClue.Request>(
                     clue,
-                    new(clue.Version, "所依据的导入数据已经更正或者撤销，原来的超标判定不再成立", Reply: null),
+                    new(clue.Version, "所依据的导入数据已经更正或撤销，原来的超标判定不再成立", Reply: null),
                     ct
                 );
             else
                 await workflow.Commit(
                     clue,
-                    workflow.BeginChange(clue, "rejudged", $"导入的数据已经更正或者撤销，这项判定不再成立：{withdrawnCard.Sentence}", ct)
+                    workflow.BeginChange(clue, "rejudged", $"导入的数据已经更正或撤销，该项判定不再成立：{withdrawnCard.Sentence}", ct)
                 );
         }
     }

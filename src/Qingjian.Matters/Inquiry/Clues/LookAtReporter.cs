@@ -37,7 +37,7 @@ internal sealed class LookAtReporter(MattersDb db) : EntityAction<Clue, ReasonRe
     private Rule<(string? ClueId, CancellationToken Stop)>[] Rules =>
         [
             new("informant-none", "线索有隐去的内容", "", async it =>
-                await db.HasSealed(it.ClueId!, it.Stop) ? null : "这条线索没有隐去的内容。来自举报件的，请在举报件上查看举报人。"
+                await db.HasSealed(it.ClueId!, it.Stop) ? null : "该条线索没有隐去的内容。如来自举报件，请在举报件上查看举报人。"
             ),
             NotInvestigatorRule(db),
         ];

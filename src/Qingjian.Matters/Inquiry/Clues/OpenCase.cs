@@ -11,7 +11,7 @@ internal sealed class OpenCase : EntityAction<Clue, OpenCase.Into>
         ?? Refusal.Of(
             "clue-state",
             entity.State == ClueState.Registered
-                ? "线索尚未核实，不能提请立案。请先完成初核或者现场检查。"
+                ? "线索尚未核实，不能提请立案。请先完成初核或现场检查。"
                 : $"线索现在是“{entity.State.InChinese()}”，不能提请立案。"
         );
 

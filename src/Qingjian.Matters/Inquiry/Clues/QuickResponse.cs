@@ -9,7 +9,7 @@ internal sealed class QuickResponse(MattersDb db, ISources sources, EnterClue en
     public async Task<Refusal?> Start(ResponseCall wanted, CancellationToken ct)
     {
         if (await sources.FindEnterprise(wanted.EnterpriseId, ct) is not { } source)
-            return Refusal.Of("response-source", "没有找到这家企业，或不在您的管辖范围内，请报上级发起任务。");
+            return Refusal.Of("response-source", "未找到该企业，或不在您的管辖范围内，请报上级发起任务。");
         var clue = await db.Clues.FirstOrDefaultAsync(each => each.Origin == wanted.Origin && each.State != ClueState.Dismissed, ct)
             ?? await entry.Register(
                 await RaisedClues.BuildBaseClue(sources, source.Id, wanted.OutletId ?? "", source.Division, ct) with
@@ -30,7 +30,7 @@ internal sealed class QuickResponse(MattersDb db, ISources sources, EnterClue en
         if (clue.State is ClueState.Inspecting || clue.FindingsAt is not null)
             return null;
         if (clue.State is not (ClueState.Registered or ClueState.Verified))
-            return Refusal.Of("response-ended", $"{clue.Number}现在是“{clue.State.InChinese()}”，不能再发起任务；有新的情况，请另行登记线索。");
+            return Refusal.Of("response-ended", $"{clue.Number}现在是“{clue.State.InChinese()}”，不能再发起任务；如有新情况，请另行登记线索。");
         if (await clues.Run<VerifyClue, VerifyClue.Request>(clue, new(clue.Version, "快速响应，派员现场核查。", JoinTaskId: null), ct) is { } why)
             return why;
         var task = await db.Tasks.SingleAsync(each => each.Id == clue.TaskId, ct);

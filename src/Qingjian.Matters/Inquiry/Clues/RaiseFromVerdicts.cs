@@ -42,7 +42,7 @@ internal static class RaiseFromVerdicts
             .ToHashSet();
         var eligibleCards = cards.Where(card => card is { Exceeded: true, Stands: true, OrderNumber: null } && !usedVerdictIds.Contains(card.Id)).ToList();
         if (eligibleCards.Count == 0)
-            return Refusal.Of("no-exceedance", "所选的判定不是仍然成立的超标，或者已经有督办单、线索。有督办单的，请在督办单上核实。");
+            return Refusal.Of("no-exceedance", "所选的判定不是仍然成立的超标，或已经有督办单、线索。如有督办单，请在督办单上核实。");
         var raised = new List<RaisedClue>();
         foreach (var cardGroup in eligibleCards.GroupBy(card => (card.OutletId, card.Factor)))
         {

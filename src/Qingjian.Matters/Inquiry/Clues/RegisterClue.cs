@@ -21,12 +21,12 @@ internal static class RegisterClue
         var outlet = string.IsNullOrEmpty(request.OutletId) ? null : await sources.FindOutlet(request.OutletId, ct);
         var round = string.IsNullOrEmpty(request.PatrolId) ? null : await patrols.Find(request.PatrolId, ct);
         if (!string.IsNullOrEmpty(request.PatrolId) && round is null)
-            return Refusal.OfField("patrol-unknown", "patrolId", "没有找到这次巡查，请从网格巡查重新打开。");
+            return Refusal.OfField("patrol-unknown", "patrolId", "未找到本次巡查，请从网格巡查重新打开。");
 
         if (!BuildClue(FillFromPatrol(request, round), enterprise, outlet, rules, db).Try(out var newClue, out var why))
             return why;
         if ((await files.Find(newClue.FileIds, ct)).Count != newClue.FileIds.Distinct().Count())
-            return Refusal.OfField("file-unknown", "fileIds", "有附件没有找到，请重新上传。");
+            return Refusal.OfField("file-unknown", "fileIds", "部分附件未找到，请重新上传。");
         var clue = await entry.Register(newClue with { PatrolId = round?.Id, GridId = round?.GridId }, ct);
         await masks.SealFiles(clue, CancellationToken.None);
         return TypedResults.Created($"/api/clues/{clue.Id}", new StableCreatedClue(clue.Id, clue.Number));
@@ -67,7 +67,7 @@ internal static class RegisterClue
         };
         var faults = rules.BuildRules(db.Now).ListRefusals(clue).SelectMany(why => why.Fields!).DistinctBy(each => each.Key).ToDictionary();
         if (!string.IsNullOrEmpty(request.EnterpriseId) && enterprise is null)
-            faults["enterpriseId"] = ["没有找到这家企业，或不在您的管辖范围内。"];
+            faults["enterpriseId"] = ["未找到该企业，或不在您的管辖范围内。"];
         if (!string.IsNullOrEmpty(request.OutletId) && (outlet is null || outlet.EnterpriseId != enterprise?.Id))
             faults["outletId"] = ["排放口不属于所选企业，请重新选择。"];
         return faults.Count == 0 ? clue : new Refusal(ClueRules.Incomplete, "线索还有内容需要更正，见各项说明。", faults);

@@ -28,8 +28,8 @@ internal static class RegisterForLabel
                 "label-sources",
                 "label",
                 enterprises.Count == 0
-                    ? "管辖范围内没有在产企业带这个标签，请选择其他标签。"
-                    : $"带这个标签的在产企业有{enterprises.Count}家，一次最多{MaxClues}家，请用条件更窄的标签。"
+                    ? "管辖范围内没有在产企业带该标签，请选择其他标签。"
+                    : $"带该标签的在产企业有{enterprises.Count}家，一次最多{MaxClues}家，请选择范围更小的标签。"
             );
 
         var clues = new List<NewClue>();

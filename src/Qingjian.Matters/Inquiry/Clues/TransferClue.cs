@@ -13,7 +13,7 @@ internal sealed class TransferClue(ClueRegister register, InquiryLaw law, IOffic
         long Version,
         [FormField("接收单位", Code = "receiver-missing", Picker = Picker.Unit, Hint = "本局的分局直接收到线索，结果自动反馈")] string To,
         [FormField<Clue>("理由", Property = nameof(Clue.Opinion), Example = "例如：不属于生态环境部门职责，违法行为发生地在……")] string Reason,
-        [FormField<Clue>(Optional = true, Hint = "可以以后再补。")] string? Reply
+        [FormField<Clue>(Optional = true, Hint = "可稍后补充。")] string? Reply
     ) : IRequest, IHasReason;
 
     private static readonly Rule<Clue>[] Rules =
@@ -21,7 +21,7 @@ internal sealed class TransferClue(ClueRegister register, InquiryLaw law, IOffic
         ClueRules.NotInCase,
         new("transferred-already", "不是其他机关移送来的线索", "", it =>
             it is { SourceCode: "dept_transfer", SourceSubcode: not "third_party" }
-                ? "这条线索是其他机关移送来的，不得再自行移送；认为不属于本机关管辖的，请报共同的上一级生态环境主管部门指定管辖。"
+                ? "该条线索是其他机关移送来的，不得再自行移送；如认为不属于本机关管辖，请报共同的上一级生态环境主管部门指定管辖。"
                 : null
         ),
     ];

@@ -30,7 +30,7 @@ internal sealed class RedirectClue(MattersDb db, IUnits units, TransferClue tran
         if (book.CheckKnown("to", to, entity.Division, work) is { } unknown)
             return unknown;
         if ((book.Find(to, entity.Division)?.Name ?? to) == (book.Find(entity.TransferredTo, entity.Division)?.Name ?? entity.TransferredTo))
-            return Refusal.OfField("transfer-same", "to", "现在就是移送给这个单位的，请选择另一个。");
+            return Refusal.OfField("transfer-same", "to", "当前受移送单位即为该单位，请选择其他单位。");
         foreach (var copy in await QueryCopies(entity).Where(each => each.State == ClueState.Registered).ToListAsync(work.Cancellation))
             if (await work.RunAction<Clue, RecallClue, RecallClue.Recall>(copy, new(request.Reason)) is { } refused)
                 return refused;
@@ -63,8 +63,8 @@ internal sealed class AmendTransfer : EntityAction<Clue, AmendTransfer.Request>
     internal sealed record Request(
         long Version,
         [FormField("更正的理由", MaxLength = 500)] string Reason,
-        [FormField("签收日期", Optional = true, NotFuture = true, Code = "transfer-day", Hint = "对方其实还没有签收的，清空")] DateOnly? ReceivedOn = null,
-        [FormField<Clue>("办理结果", Property = nameof(Clue.TransferOutcome), Optional = true, Hint = "对方其实还没有反馈的，清空")] string? Outcome = null
+        [FormField("签收日期", Optional = true, NotFuture = true, Code = "transfer-day", Hint = "如对方实际尚未签收，请清空")] DateOnly? ReceivedOn = null,
+        [FormField<Clue>("办理结果", Property = nameof(Clue.TransferOutcome), Optional = true, Hint = "如对方实际尚未反馈，请清空")] string? Outcome = null
     ) : IRequest, IHasReason;
 
     public override Task<bool> IsOffered(Clue entity, UnitOfWork work) => Task.FromResult(entity.TransferReceivedOn is not null);
@@ -98,7 +98,7 @@ internal sealed class LogLetter(InquiryLaw law, IUnits units) : EntityAction<Clu
         [FormField("移送单位", MaxLength = 60, Picker = Picker.Unit)] string From,
         [FormField("签收日期", NotFuture = true, Code = "transfer-day")] DateOnly ReceivedOn,
         [FormField("来函文号", MaxLength = 60, Optional = true)] string? Number = null,
-        [FormField("答复期限", Optional = true, Hint = "来函没有写的不填，按本单位的反馈期限计算")] DateOnly? AnswerBy = null,
+        [FormField("答复期限", Optional = true, Hint = "来函未注明时无需填写，按本单位的反馈期限计算")] DateOnly? AnswerBy = null,
         [FormField("更正的理由", MaxLength = 500, Optional = true, Hint = "改动已经登记的来函时填写")] string? Reason = null
     ) : IRequest;
 
@@ -137,7 +137,7 @@ internal sealed class LogLetter(InquiryLaw law, IUnits units) : EntityAction<Clu
             if (changes.Length == 0)
                 return LetterChanges.NothingChanged;
             if (UserInput.Text(request.Reason).Length == 0)
-                return Refusal.OfField("reason-missing", "reason", "请写明更正的理由。");
+                return Refusal.OfField("reason-missing", "reason", "请填写更正的理由。");
             work.AddHistory("更正来函").WithReason($"{changes}。{UserInput.Text(request.Reason)}");
         }
         (entity.SentBy, entity.SentNumber, entity.SentReceivedOn, entity.AnswerBy) = (from, number, request.ReceivedOn, due);
@@ -173,7 +173,7 @@ internal sealed class AnswerLetter : EntityAction<Clue, AnswerLetter.Request>
 /// <summary>Old and new values side by side, for the history.</summary>
 internal static class LetterChanges
 {
-    public static readonly Refusal NothingChanged = Refusal.Of("transfer-same", "没有改动任何一项。");
+    public static readonly Refusal NothingChanged = Refusal.Of("transfer-same", "未修改任何内容。");
 
     public static string Describe(params (string Label, object? Was, object? Now)[] fields) =>
         string.Join(

@@ -10,8 +10,8 @@ internal sealed class VerifyClue(MattersDb db, MakeTask maker, ClueRegister regi
     internal sealed record Request(
         long Version,
         [FormField<Clue>("处理意见", Example = "例如：情况具体，建议现场核查", Code = "opinion-missing")] string Opinion,
-        [FormField("并入任务", Optional = true, Hint = "同一对象已有任务在办，可以并入一起检查。", Example = "不并入，发起新任务")] string? JoinTaskId,
-        [FormField("一并核实", Optional = true, Hint = "是同一事项的，并入同一项任务，只去一次。")] IReadOnlyList<string>? Along = null
+        [FormField("并入任务", Optional = true, Hint = "同一对象已有任务在办，可以合并检查。", Example = "不并入，发起新任务")] string? JoinTaskId,
+        [FormField("一并核实", Optional = true, Hint = "同一事项可并入同一项任务，一次完成检查。")] IReadOnlyList<string>? Along = null
     ) : IRequest;
 
     internal sealed record Answer(string TaskId, string TaskNumber);
@@ -48,7 +48,7 @@ internal sealed class VerifyClue(MattersDb db, MakeTask maker, ClueRegister regi
         foreach (var id in request.Along?.Distinct() ?? [])
         {
             if (duplicates.Find(each => each.Id == id) is not { } other)
-                return Refusal.OfField("clue-not-double", "along", "所选的线索已经由别人办理，请刷新后重新选择。");
+                return Refusal.OfField("clue-not-double", "along", "所选的线索已经由他人办理，请刷新后重新选择。");
             if (await work.RunAction<Clue, JoinClue, JoinClue.Into>(other, new(task, entity.Number, request.Opinion)) is { } refusal)
                 return refusal;
         }

@@ -52,7 +52,7 @@ internal static class AddPhoto
             return why;
         var photos = await db.LoadPhotos(record.Id, ct);
         if (photos.FirstOrDefault(p => p.Sha256 == file!.Sha256) is { } same)
-            return Refusal.Of("photo-twice", $"同一张照片已在笔录里（{same.Subject}），不用再加。");
+            return Refusal.Of("photo-twice", $"同一张照片已在笔录中（{same.Subject}），无需重复添加。");
         // A file that cannot be opened proves nothing, and nobody would notice that before the hearing.
         if (!files.Examine(file!).Try(out var facts, out var broken))
             return RefuseUnreadable(broken);
@@ -136,7 +136,7 @@ internal static class AddPhoto
             facts.MadeAt is { } made && (made - request.TakenAt).Duration() > TimeSpan.FromMinutes(2) ? $"（照片自带时间 {FormatTime(made)}）" : "";
         var position = FormatPosition(facts.Longitude, facts.Latitude) is { } embeddedPosition
             ? $"{embeddedPosition}（照片自带）"
-            : FormatPosition(request.Longitude, request.Latitude) ?? "没有定位";
+            : FormatPosition(request.Longitude, request.Latitude) ?? "无定位";
         return [$"时间：{FormatTime(request.TakenAt)}{embeddedTime}", $"地点：{place}", $"定位：{position}", $"拍摄人：{person}"];
     }
 
@@ -144,19 +144,19 @@ internal static class AddPhoto
     {
         var faults = new Dictionary<string, string[]>();
         if (file is null)
-            faults["fileId"] = ["没有找到上传的文件，请重新拍摄或上传。"];
+            faults["fileId"] = ["未找到上传的文件，请重新拍摄或上传。"];
         else if (!file.Type.StartsWith("image/", StringComparison.Ordinal) && !file.Type.StartsWith("video/", StringComparison.Ordinal))
             faults["fileId"] = ["请上传照片或录像。"];
         if (string.IsNullOrWhiteSpace(request.Subject))
-            faults["subject"] = ["请写明拍摄对象。"];
+            faults["subject"] = ["请填写拍摄对象。"];
         if (string.IsNullOrWhiteSpace(request.Proves))
-            faults["proves"] = ["请写明这张照片证明什么。"];
+            faults["proves"] = ["请填写该照片证明的事项。"];
         if (request.TakenAt > now.AddMinutes(1))
-            faults["takenAt"] = ["拍摄时间不能晚于现在。"];
+            faults["takenAt"] = ["拍摄时间不能晚于当前时间。"];
         if (request.TakenAt < record.StartedAt)
             faults["takenAt"] = ["拍摄时间早于检查开始，不能作为本次检查的照片。"];
         if (request.ItemId is { } item && record.Checklist?.Find(item) is null)
-            faults["itemId"] = ["检查清单里没有这一项。"];
+            faults["itemId"] = ["检查清单中没有该项。"];
         return faults.Count == 0 ? null : new Refusal("photo-incomplete", string.Concat(faults.Values.SelectMany(each => each)), faults);
     }
 }

@@ -5,7 +5,7 @@ namespace Qingjian.Matters.Inquiry.Inspections;
 internal sealed class AmendInspection(MattersDb db, Rulebook book) : EntityAction<Inspection, AmendInspection.Request>
 {
     internal sealed record Request(
-        [FormField("补正内容", MaxLength = FormFieldAttribute.Paragraphs, Example = "原文哪一处，改为什么", Code = "amendment-empty")] string Text,
+        [FormField("补正内容", MaxLength = FormFieldAttribute.Paragraphs, Example = "需补正的原文位置和补正后的内容", Code = "amendment-empty")] string Text,
         [FormField("理由", MaxLength = FormFieldAttribute.Paragraphs)] string Reason
     ) : IHasReason;
 
@@ -25,7 +25,7 @@ internal sealed class AmendInspection(MattersDb db, Rulebook book) : EntityActio
     public override Refusal? StateRefusal(Inspection entity) =>
         Refusal.Of(
             "record-not-sealed",
-            entity.State == InspectionState.Draft ? "笔录还没有封存，直接修改即可，不用补正。" : $"笔录 {entity.Number} 已作废，不用补正。"
+            entity.State == InspectionState.Draft ? "笔录尚未封存，直接修改即可，无需补正。" : $"笔录 {entity.Number} 已作废，无需补正。"
         );
 
     public override Task<Refusal?> Guard(Inspection entity, UnitOfWork work) => Task.FromResult(entity.CheckCrewMember(work.Caller));

@@ -29,10 +29,10 @@ internal sealed class ArriveByPhone(MattersDb db, IOfficers officers, BlankRecor
         if (!ExpectedStates.Contains(task.State))
             return Refusal.Of(
                 "task-moved-on",
-                task.State == TaskState.OnSite ? "这项任务已经有另一份正在制作的笔录。" : $"这项任务现在是“{task.State.InChinese()}”，不再等待现场检查。"
+                task.State == TaskState.OnSite ? "该项任务已经有另一份正在制作的笔录。" : $"该项任务现在是“{task.State.InChinese()}”，不再等待现场检查。"
             );
         if (!task.Crew.Select(member => member.PersonId).ToHashSet().SetEquals(arrival.Crew.Select(member => member.PersonId)))
-            return Refusal.Of("task-moved-on", $"这项任务已经改派给{string.Join("、", task.Crew.Select(member => member.Name))}。");
+            return Refusal.Of("task-moved-on", $"该项任务已经改派给{string.Join("、", task.Crew.Select(member => member.Name))}。");
         if (arrival.VisitOn > BeijingTime.DayOf(arrival.At) && task.VisitOn > BeijingTime.DayOf(arrival.At))
             return Refusal.Of("visit-early", $"到场早于批准的检查日期（{BeijingTime.InChinese(task.VisitOn.Value)}）。");
         if (VisitApproval.Rules.FindFirstRefusal(await approval.DescribeUnsigned(task, ct)) is { } unsigned)

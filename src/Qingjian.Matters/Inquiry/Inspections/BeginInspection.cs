@@ -37,11 +37,11 @@ internal sealed class BeginInspection(
         if (entity.NotOfCrew(work.Caller) is { } notOfCrew)
             return notOfCrew;
         if (await db.AwaitsCorrection(entity.Id, work.Cancellation))
-            return Refusal.Of("correction-waiting", "这项任务有一份更正或撤回的申请在等待批准，办完以后才能开始检查。");
+            return Refusal.Of("correction-waiting", "该项任务有一份更正或撤回的申请在等待批准，办结以后才能开始检查。");
         if (entity.VisitOn > work.Today)
-            return Refusal.Of("visit-early", $"批准的检查日期是{BeijingTime.InChinese(entity.VisitOn.Value)}。要提前检查的，请派发人改派到今天。");
+            return Refusal.Of("visit-early", $"批准的检查日期是{BeijingTime.InChinese(entity.VisitOn.Value)}。如需提前检查，请派发人改派到今天。");
         if (await VisitApproval.Rules.Check(await approval.DescribeUnsigned(entity, work.Cancellation)) is { } unsigned)
-            return unsigned with { Message = $"{unsigned.Message}签批以后才能开始检查；改在纸上签批的，请派发人在“文书签名”里点“取消网上签名”。" };
+            return unsigned with { Message = $"{unsigned.Message}签批以后才能开始检查；如改在纸上签批，请派发人在“文书签名”中点击“取消网上签名”。" };
         if (!(await ValidateCrew(entity, work)).Try(out _, out var crewRefusal))
             return crewRefusal;
         return await OnePlaceAtATime.CheckNoOpenRecord(db, entity.LeadPersonId!, entity.SecondPersonId!, work.Cancellation);

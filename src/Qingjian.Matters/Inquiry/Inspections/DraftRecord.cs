@@ -7,11 +7,11 @@ internal static class DraftRecord
     public static Refusal? CheckOpen(this Inspection record) =>
         record.State switch
         {
-            InspectionState.Sealed => Refusal.Of("record-sealed", $"笔录 {record.Number} 已封存，不能再改。需要更正的，请另作补正。"),
+            InspectionState.Sealed => Refusal.Of("record-sealed", $"笔录 {record.Number} 已封存，不能再改。如需更正，请另作补正。"),
             InspectionState.Discarded => Refusal.Of("record-discarded", $"笔录 {record.Number} 已作废。"),
             _ when record.OnPhone => Refusal.Of(
                 "record-on-phone",
-                $"笔录 {record.Number} 正在手机上制作。手机丢失或者打不开的，请在它的现场记录里“转到电脑续写”。"
+                $"笔录 {record.Number} 正在手机上制作。如手机丢失或无法打开，请在其现场记录中“转到电脑续写”。"
             ),
             _ => null,
         };
@@ -20,7 +20,7 @@ internal static class DraftRecord
     public static Refusal? CheckCrewMember(this Inspection record, Caller caller) =>
         record.Crew.Exists(member => caller.Is(member.PersonId))
             ? null
-            : Refusal.OfCaller("not-of-crew", $"这份笔录由{string.Join("、", record.Crew.Select(c => c.Name))}制作，只能由他们填写、封存和补正。");
+            : Refusal.OfCaller("not-of-crew", $"该笔录由{string.Join("、", record.Crew.Select(c => c.Name))}制作，只能由其填写、封存和补正。");
 
     /// <summary>Loads the photos in catalogue order, including those that the next commit adds.</summary>
     public static async Task<List<InspectionPhoto>> LoadPhotos(this MattersDb db, string recordId, CancellationToken ct)

@@ -21,7 +21,7 @@ internal sealed class KeptRecords(MattersDb db) : IKeptEvidence
             }
             catch (Exception fault) when (RowCheck.IsDamage(fault))
             {
-                check.Add(new IntegrityFault($"matters_inspection/{id}", $"inspection/{id}", "笔录或者它的照片读不出来"));
+                check.Add(new IntegrityFault($"matters_inspection/{id}", $"inspection/{id}", "笔录或其照片无法读取"));
             }
         }
         await check.CheckEachRow(

@@ -85,7 +85,7 @@ internal static class ListInspections
         ["putRight"] = new("当场改正（项）", r => r.Unreadable ? (int?)null : r.PutRight, 14) { FormatAs = CellKind.Number },
         ["checklistTitle"] = new("检查清单", 29) { EmptyText = "无行业清单" },
         ["sealedAt"] = new("封存时间") { EmptyText = "未封存" },
-        ["sha256"] = new("笔录摘要（SHA-256）", 29) { EmptyText = "未封存" },
+        ["sha256"] = new("笔录校验值（SHA-256）", 29) { EmptyText = "未封存" },
     };
 
     public static void Map(RouteGroupBuilder records) => Definition.Map<Filter>(records);

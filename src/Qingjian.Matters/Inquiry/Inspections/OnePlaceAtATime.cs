@@ -11,7 +11,7 @@ internal static class OnePlaceAtATime
             ? null
             : Refusal.Of(
                 "officer-still-elsewhere",
-                $"{JoinOfficerNames(open, lead, second)}还在另一处现场（{open.Target}，笔录 {open.Number} 尚未结束），请先结束那次检查。"
+                $"{JoinOfficerNames(open, lead, second)}仍在另一处现场（{open.Target}，笔录 {open.Number} 尚未结束），请先结束该次检查。"
             );
     }
 
@@ -36,7 +36,7 @@ internal static class OnePlaceAtATime
         var otherRecordText = $"{other.Number}，{BeijingTime.ClockOf(other.StartedAt):MM-dd HH:mm} 起，{other.Target}";
         return Refusal.Of(
             "officer-in-two-places",
-            $"{JoinOfficerNames(other, lead, second)}在这段时间还出现在另一份笔录里（{otherRecordText}）。同一人不能同时在两处，请核对起止时间。"
+            $"{JoinOfficerNames(other, lead, second)}在该时段还出现在另一份笔录中（{otherRecordText}）。同一人不能同时在两处，请核对起止时间。"
         );
     }
 

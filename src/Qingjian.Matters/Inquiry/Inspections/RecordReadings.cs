@@ -42,7 +42,7 @@ internal sealed class RecordReadings(IMeasurements measurements)
     /// <summary>Lists a fault if the record says that nothing was found beside a suspect reading. The phone checks the same before the text is read.</summary>
     public async Task<IReadOnlyList<SealCheck.Fault>> CheckConclusion(Inspection record, CancellationToken ct) =>
         record.Content.SaysNothingFound() && (await BuildReport(record, ct)).Judged.FirstOrDefault(IsSuspect) is { } suspect
-            ? [new("content.found", $"现场测得{suspect.Sentence}，笔录不能写“未发现违法行为”。请选择“发现”或者“待监测结果”。")]
+            ? [new("content.found", $"现场测得{suspect.Sentence}，笔录不能写“未发现违法行为”。请选择“发现”或“待监测结果”。")]
             : [];
 
     private static SampleResults ToResults(Measurement reading)

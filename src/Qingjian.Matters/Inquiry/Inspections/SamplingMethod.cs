@@ -6,7 +6,7 @@ internal enum Attendance
     [Label("当事人或者其工作人员在场")]
     Party,
 
-    [Label("当事人拒绝或者无法到场，有见证人或者全程录像")]
+    [Label("当事人拒绝或无法到场，有见证人或全程录像")]
     Witness,
 
     [Label("都没有")]

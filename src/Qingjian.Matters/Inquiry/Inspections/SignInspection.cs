@@ -54,15 +54,15 @@ internal sealed class SignInspection(MattersDb db, FileStore files) : EntityActi
         if (record.EndedAt is null)
             return Refusal.OfField("record-not-ended", "endedAt", "请先填写检查结束时间，再签名。");
         if (request.Role == SignatureRole.Interviewee && record.Content.Interviews.All(talk => talk.Person.Trim() != GetSignerName(request)))
-            return Refusal.OfField("signer-name", "name", "笔录中没有对这个人的询问，请核对姓名。");
+            return Refusal.OfField("signer-name", "name", "笔录中没有对该人的询问，请核对姓名。");
         if (request.Refused)
         {
             if (request.Role is not (SignatureRole.Party or SignatureRole.Interviewee))
                 return Refusal.Of("officer-must-sign", "执法人员不能拒签。");
             if (string.IsNullOrWhiteSpace(request.Reason))
-                return Refusal.OfField("refusal-reason", "reason", "请写明当事人拒绝签名的情况。");
+                return Refusal.OfField("refusal-reason", "reason", "请填写当事人拒绝签名的情况。");
             if (string.IsNullOrWhiteSpace(request.Witness))
-                return Refusal.OfField("refusal-witness", "witness", "请写明见证人；没有见证人的，写明录像情况。");
+                return Refusal.OfField("refusal-witness", "witness", "请填写见证人；没有见证人的，写明录像情况。");
             return new Signature(
                 request.Role,
                 PersonId: null,
@@ -76,7 +76,7 @@ internal sealed class SignInspection(MattersDb db, FileStore files) : EntityActi
             );
         }
         if (file is null || !file.Type.StartsWith("image/", StringComparison.Ordinal))
-            return Refusal.OfField("signature-missing", "fileId", "没有收到签名，请在签名板上重新签名。");
+            return Refusal.OfField("signature-missing", "fileId", "未收到签名，请在签名板上重新签名。");
         if (request.Role == SignatureRole.Officer)
             return record.Crew.FirstOrDefault(c => c.PersonId == request.PersonId) is { } officer
                 ? new Signature(SignatureRole.Officer, officer.PersonId, officer.Name, file.Id, Refused: false, Reason: null, Witness: null, now, digest)

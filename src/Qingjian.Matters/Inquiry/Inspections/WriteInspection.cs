@@ -46,18 +46,18 @@ internal static class WriteInspection
         var faults = new Dictionary<string, string[]>();
         var content = request.Content;
         if (request.StartedAt > now)
-            faults["startedAt"] = ["开始时间不能晚于现在。"];
+            faults["startedAt"] = ["开始时间不能晚于当前时间。"];
         if (request.StartedAt < record.CreatedAt.AddHours(-maxHoursEarly))
             faults["startedAt"] = [$"开始时间早于到达登记 {maxHoursEarly} 小时以上，请核对。"];
         if (request.EndedAt <= request.StartedAt)
             faults["endedAt"] = ["结束时间须晚于开始时间。"];
         if (request.EndedAt > now)
-            faults["endedAt"] = ["结束时间不能晚于现在。"];
+            faults["endedAt"] = ["结束时间不能晚于当前时间。"];
         string[] texts = [content.Production, content.Permits, content.Treatment, content.Violation, content.Sampling, content.Other, content.Measures];
         if (texts.Any(text => text.Length > 20_000))
             faults["content"] = ["单项文字超过 20000 字，请分到其他项或附件。"];
         if (content.Answers.Any(a => record.Checklist?.Find(a.ItemId) is null) || content.Answers.GroupBy(a => a.ItemId).Any(g => g.Count() > 1))
-            faults["answers"] = ["作答与本笔录固定的检查清单不符，请刷新后再填。"];
-        return faults.Count == 0 ? null : new Refusal("record-wrong", "笔录内容需要更正，没有保存。", faults);
+            faults["answers"] = ["作答与本笔录固定的检查清单不符，请刷新后重新填写。"];
+        return faults.Count == 0 ? null : new Refusal("record-wrong", "笔录内容需要更正，未保存。", faults);
     }
 }

@@ -36,7 +36,7 @@ internal static class AskForMaterial
     )
     {
         if (await sources.FindEnterprise(request.EnterpriseId, ct) is not { } firm)
-            return Refusal.OfField("material-firm", "enterpriseId", "没有找到这家企业，或不在您的管辖范围内。");
+            return Refusal.OfField("material-firm", "enterpriseId", "未找到该企业，或不在您的管辖范围内。");
         var materialRequest = Make(firm, request.What.Trim(), request.DueOn, db);
         await workflow.Commit(materialRequest, workflow.BeginCreate(materialRequest, "ask", "调取材料", ct));
         return new Asked(materialRequest.Id);

@@ -6,8 +6,8 @@ namespace Qingjian.Matters.Inquiry.OffSite;
 internal sealed class CheckRemotely(IListings listings) : EntityAction<FieldTask, EmptyRequest>
 {
     public override async Task<Refusal?> Guard(FieldTask entity, UnitOfWork work) =>
-        entity.EnterpriseId is null ? Refusal.Of("remote-no-firm", "没有登记的企业，不能非现场检查。")
-        : entity.ClueId is not null ? Refusal.Of("remote-clue", "有线索的任务要到现场核查。")
+        entity.EnterpriseId is null ? Refusal.Of("remote-no-firm", "未登记的企业不能开展非现场检查。")
+        : entity.ClueId is not null ? Refusal.Of("remote-clue", "有线索的任务须到现场核查。")
         : entity.DrawId is not null && await listings.FindExemptingList(entity.EnterpriseId, work.Cancellation) is null
             ? Refusal.Of("remote-drawn", "抽中的企业由抽中的人员到现场检查；只有正面清单内的改为非现场。")
         : null;

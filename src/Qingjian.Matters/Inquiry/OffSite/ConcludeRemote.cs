@@ -10,7 +10,7 @@ internal sealed class ConcludeRemote(MattersDb db, OffSiteData offSiteData, ISou
 {
     internal sealed record Request(
         long Version,
-        [FormField("核查情况", MaxLength = 4000, Hint = "看了哪些数据、视频、用电和材料，怎样判断的")] string Findings,
+        [FormField("核查情况", MaxLength = 4000, Hint = "查看的数据、视频、用电情况和材料，以及判断依据")] string Findings,
         [FormField("建议到现场检查", Optional = true)] bool Visit = false
     ) : IRequest;
 

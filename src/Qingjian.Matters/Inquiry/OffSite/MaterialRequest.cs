@@ -23,7 +23,7 @@ internal sealed class MaterialRequest : IStateful<MaterialState>, IOfEnterprise
     public required string EnterpriseId { get; init; }
     public required string EnterpriseName { get; init; }
 
-    [FormField("要哪些材料", MaxLength = 1000)]
+    [FormField("所需材料", MaxLength = 1000)]
     public required string What { get; init; }
 
     [FormField("提交期限", DaysAhead = 365)]

@@ -16,8 +16,8 @@ internal sealed class OffSiteData(MattersDb db, IPublicFigures figures, ICredit 
         var lines = new List<string>
         {
             monitoring.Outlets.Count == 0 ? "没有自动监测设备。"
-            : daysWithoutData == monitoring.Days.Count ? $"自动监测：近{monitoring.Days.Count}天都没有数据。"
-            : exceedingDays.Count == 0 ? $"自动监测：近{monitoring.Days.Count}天没有高于限值的日子，{daysWithoutData}天没有数据。"
+            : daysWithoutData == monitoring.Days.Count ? $"自动监测：近{monitoring.Days.Count}天均无数据。"
+            : exceedingDays.Count == 0 ? $"自动监测：近{monitoring.Days.Count}天没有高于限值的情况，{daysWithoutData}天没有数据。"
             : $"自动监测：近{monitoring.Days.Count}天有{exceedingDays.Count}天超出限值，{daysWithoutData}天没有数据。",
         };
         lines.AddRange(exceedingDays.TakeLast(5).Select(day => $"{BeijingTime.InChinese(day.Day)}：{day.Say}"));

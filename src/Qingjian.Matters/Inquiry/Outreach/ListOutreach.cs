@@ -30,7 +30,7 @@ internal static class ListOutreach
     internal sealed record Request(
         long Version,
         [FormField("宣讲内容", MaxLength = 500)] string Matter,
-        [FormField("人次", Max = 10_000, Hint = "填0就是撤回这条记录")] int People,
+        [FormField("人次", Max = 10_000, Hint = "填0表示撤回该条记录")] int People,
         [FormField("理由", MaxLength = 500)] string Reason,
         IReadOnlyList<HandedMaterial>? Materials = null
     );

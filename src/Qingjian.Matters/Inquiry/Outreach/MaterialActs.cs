@@ -8,7 +8,7 @@ internal static class AddMaterial
         [FormField("种类")] OutreachMaterialKind Kind,
         [FormField("内容简介", Optional = true, MaxLength = 500)] string? Summary = null,
         [FormField("文件", Optional = true)] IReadOnlyList<string>? FileIds = null,
-        [FormField("印制份数", Optional = true, Max = 1_000_000, Hint = "只有电子版的不填")] int? Copies = null
+        [FormField("印制份数", Optional = true, Max = 1_000_000, Hint = "只有电子版的无需填写")] int? Copies = null
     );
 
     internal sealed record Added(string Id);
@@ -26,7 +26,7 @@ internal static class AddMaterial
         var (title, area) = (request.Title.Trim(), db.Caller.DivisionCode);
         await db.ClaimUnique(["material", area, title], ct);
         if (await db.Set<OutreachMaterial>().AnyAsync(each => each.Title == title && each.Area == area && each.State == OutreachMaterialState.InUse, ct))
-            return Refusal.OfField("material-double", "title", "已经有这份材料；加印的请在它的页面上入库。");
+            return Refusal.OfField("material-double", "title", "已有该材料；如为加印，请在该材料的页面入库。");
         var material = new OutreachMaterial
         {
             Id = NewId.Make(),
@@ -71,7 +71,7 @@ internal sealed class EditMaterial(FileStore files) : EntityAction<OutreachMater
         [FormField("种类")] OutreachMaterialKind Kind,
         [FormField("累计入库份数", Max = 10_000_000)] int Copies,
         [FormField("内容简介", Optional = true, MaxLength = 500)] string? Summary = null,
-        [FormField("更换文件", Optional = true, Hint = "不上传就保留原有的")] IReadOnlyList<string>? FileIds = null
+        [FormField("更换文件", Optional = true, Hint = "不上传则保留原文件")] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
     public override Task<Refusal?> Guard(OutreachMaterial entity, UnitOfWork work) => Task.FromResult(entity.CheckMaintainer(work.Caller));

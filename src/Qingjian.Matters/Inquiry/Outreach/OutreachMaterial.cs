@@ -47,9 +47,7 @@ internal sealed class OutreachMaterial : IStateful<OutreachMaterialState>, IInst
     public long Version { get; set; }
 
     public Refusal? CheckMaintainer(Caller caller) =>
-        Area.StartsWith(caller.Division, StringComparison.Ordinal)
-            ? null
-            : Refusal.OfCaller("material-foreign", "这份材料由别的单位登记，可以使用，不能更改。");
+        Area.StartsWith(caller.Division, StringComparison.Ordinal) ? null : Refusal.OfCaller("material-foreign", "该材料由其他单位登记，可以使用，不能更改。");
 
     public InboxSummary DescribeForInbox() => new("outreach-material", "普法材料", Title, MadeBy, State.InChinese(), $"/outreach-materials/{Id}");
 }

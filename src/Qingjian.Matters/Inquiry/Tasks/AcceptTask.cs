@@ -7,9 +7,9 @@ internal sealed class AcceptTask(MattersDb db) : EntityAction<FieldTask, EmptyRe
         [
             TaskRules.OfCrew,
             .. TaskRules.StepRules,
-            new("officer-recused", "承办人没有对这家企业申报回避", "行政处罚法第四十三条", async it =>
+            new("officer-recused", "承办人没有对该企业申报回避", "行政处罚法第四十三条", async it =>
                 (await db.ListStandingRecusals(it.Task.EnterpriseId, it.Work.Cancellation)).FindRecusedOfficer(it.Task) is { } recusal
-                    ? $"{recusal.Name}已申报对这家企业回避，请派发人改派。"
+                    ? $"{recusal.Name}已申报对该企业回避，请派发人改派。"
                     : null
             ),
         ];

@@ -8,8 +8,8 @@ internal sealed class AskExtraVisit(VisitBudget budget) : EntityAction<FieldTask
 
     private Rule<(FieldTask Task, UnitOfWork Work)>[] Rules =>
         [
-            new("visit-within-cap", "达到年度检查上限，还没有申请", "", async it =>
-                await IsOffered(it.Task, it.Work) ? null : "没有达到年度检查上限，或已经申请，不用再申请。"
+            new("visit-within-cap", "达到年度检查上限，尚未申请", "", async it =>
+                await IsOffered(it.Task, it.Work) ? null : "未达到年度检查上限，或已经申请，无需再申请。"
             ),
         ];
 

@@ -10,7 +10,7 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 internal sealed partial class CheckSet(MattersDb db, InquiryLaw law, IWorkplaces workplaces, ICampaignNames campaigns, IPenalisedCases penalised)
     : InspectionSet(db, law, workplaces, campaigns)
 {
-    private const string OwnFormulaNote = "；本系统的算法，没有找到官方公式";
+    private const string OwnFormulaNote = "；本系统的算法，未找到官方公式";
 
     private static readonly DatasetModel Metadata = new("checks", "行政检查", "反馈日期", Permission.ReadClues)
     {
@@ -37,7 +37,7 @@ internal sealed partial class CheckSet(MattersDb db, InquiryLaw law, IWorkplaces
                 "reported",
                 "计入年报的检查",
                 "次",
-                "有完整记录的行政检查，检查后作出行政处罚的不计；历史导入的，处理措施写了处罚，或者同一单位当天被发现的行为受了处罚的，也不计",
+                "有完整记录的行政检查，检查后作出行政处罚的不计；历史导入的，处理措施写了处罚，或同一单位当天被发现的行为受了处罚的，也不计",
                 row => !row.Penalised
             ),
         ],

@@ -9,7 +9,7 @@ internal static class Crew
     public static Refusal? NotOfCrew(this FieldTask task, Caller caller) =>
         task.HasCrewMember(caller)
             ? null
-            : Refusal.OfCaller("not-of-crew", $"这项任务派给了{string.Join("、", task.Crew.Select(c => c.Name))}，只能由他们办理。");
+            : Refusal.OfCaller("not-of-crew", $"该项任务派给了{string.Join("、", task.Crew.Select(c => c.Name))}，只能由其办理。");
 
     /// <summary>Matches tasks whose officers are on site, or are due to go on that day.</summary>
     public static Expression<Func<FieldTask, bool>> IsOutOn(DateOnly day) =>

@@ -13,7 +13,7 @@ internal sealed class CrewFitness(IAssignmentBars bars, IDeviceSkills skills, IP
         "两人中有一人能够制作笔录",
         "",
         bothUnable => bothUnable,
-        $"两人都{RecordWriters.NoPostMessage}。请更换一人，或者请管理员给其中一人加上这个岗位。"
+        $"两人均{RecordWriters.NoPostMessage}。请更换一人，或请管理员为其中一人添加该岗位。"
     )
     {
         Field = "second",
@@ -27,7 +27,7 @@ internal sealed class CrewFitness(IAssignmentBars bars, IDeviceSkills skills, IP
         if (codes is null)
             return null;
         if (codes.Except(skills.Kinds.Select(kind => kind.Code)).Any())
-            return Refusal.OfField("device-unknown", "devices", "装备目录里没有所选的装备，请刷新后重新选择。");
+            return Refusal.OfField("device-unknown", "devices", "装备目录中没有所选的装备，请刷新后重新选择。");
         task.Devices = [.. skills.Kinds.Where(kind => codes.Contains(kind.Code))];
         return null;
     }
@@ -48,6 +48,6 @@ internal sealed class CrewFitness(IAssignmentBars bars, IDeviceSkills skills, IP
         var uncoveredDevices = task.Devices.Where(device => !people.Exists(person => skillsByPerson[person].Contains(device.Code))).ToList();
         return uncoveredDevices.Count == 0
             ? null
-            : Refusal.OfField("device-unqualified", "second", $"两人都{DescribeMissingSkills(uncoveredDevices)}，请更换一人。");
+            : Refusal.OfField("device-unqualified", "second", $"两人均{DescribeMissingSkills(uncoveredDevices)}，请更换一人。");
     }
 }

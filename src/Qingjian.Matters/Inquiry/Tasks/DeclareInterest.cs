@@ -20,10 +20,10 @@ internal static class DeclareInterest
     private static async Task<Outcome<Created<ListRecusals.Row>>> Declare([Validated] Request request, MattersDb db, ISources sources, CancellationToken ct)
     {
         if (await sources.FindEnterprise(request.EnterpriseId, ct) is not { } firm)
-            return Refusal.OfField("enterprise-unknown", "enterpriseId", "没有找到这家企业，请重新选择。");
+            return Refusal.OfField("enterprise-unknown", "enterpriseId", "未找到该企业，请重新选择。");
         await db.ClaimUnique(["recusal", db.Caller.PersonId, firm.Id], ct);
         if (db.Caller.IsAmong((await db.LoadRecusalReasons(firm.Id, ct)).Keys))
-            return Refusal.Of("recusal-twice", $"您已经申报过对{firm.Name}回避，不用重复申报。");
+            return Refusal.Of("recusal-twice", $"您已经申报过对{firm.Name}回避，无需重复申报。");
         var row = new Recusal
         {
             Id = NewId.Make(),
@@ -67,7 +67,7 @@ internal static class DeclareInterest
         if (!db.Caller.Is(row.PersonId))
             return Refusal.NotFound;
         if (row.EndedAt is not null)
-            return Refusal.Of("recusal-ended", "这项回避已经解除。");
+            return Refusal.Of("recusal-ended", "该项回避已经解除。");
         (row.EndedAt, row.EndReason) = (db.Now, request.Reason.Trim());
         var audit = new AuditRecord("recusal.end", "recusal", row.Id, $"{row.PersonName}解除对{row.Target}的回避") { Reason = row.EndReason };
         db.Note(audit);

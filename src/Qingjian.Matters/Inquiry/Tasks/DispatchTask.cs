@@ -49,7 +49,7 @@ internal sealed class DispatchTask(
     [
         new("drawn-crew", "改派抽中的人员写明原因", "", it =>
             it.Task.DrawnCrew.Except([it.Ask.Lead, it.Ask.Second]).Any() && string.IsNullOrWhiteSpace(it.Ask.Instruction)
-                ? "检查人员由抽取确定。抽中的人不能到场、需要改派的，请在这里写明原因。"
+                ? "检查人员由抽取确定。如抽中人员无法到场、需要改派，请在此填写原因。"
                 : null
         )
         {
@@ -59,9 +59,9 @@ internal sealed class DispatchTask(
 
     private Rule<Visit>[] VisitRules =>
         [
-            new("visit-cap", "不超过年度检查上限，或者已经批准", "", it => budget.CheckCap(it.Task, it.Day, it.Stop)),
+            new("visit-cap", "不超过年度检查上限，或已经批准", "", it => budget.CheckCap(it.Task, it.Day, it.Stop)),
             new("two-qualified-officers", "两名承办人都有执法资格，没有利害关系", "行政处罚法第四十二条", it => it.Crew.Fault()),
-            new("officer-barred", "承办人没有被暂停执法，能够操作所需装备", "", it => fitness.CheckCrew(it.Task, it.Crew.Result(), it.Day, it.Stop)),
+            new("officer-barred", "承办人未被暂停执法，能够操作所需装备", "", it => fitness.CheckCrew(it.Task, it.Crew.Result(), it.Day, it.Stop)),
             TeamMemberRule("lead", 0),
             TeamMemberRule("second", 1),
         ];
@@ -69,7 +69,7 @@ internal sealed class DispatchTask(
     private Rule<Visit> TeamMemberRule(string field, int at) =>
         new("not-member", "保密专案的任务只派给专案组成员", "", async it =>
             it.Crew.Result()[at] is var member && await db.IsSealedFrom(it.Task.Id, member.PersonId, it.Stop)
-                ? $"这项任务属于保密的专案，请先把{member.Name}加入专案组。"
+                ? $"该项任务属于保密的专案，请先将{member.Name}加入专案组。"
                 : null
         )
         {
@@ -119,7 +119,7 @@ internal sealed class DispatchTask(
         if (task.FollowsUp || task.EnterpriseId is not { } id)
             return null;
         if (await sources.FindEnterprise(id, work.Cancellation) is not { } source)
-            return Refusal.Of("source-moved", $"{task.Target}已经迁出您的辖区。请撤销这项任务，或者请上级机关派发。");
+            return Refusal.Of("source-moved", $"{task.Target}已经迁出您的辖区。请撤销该项任务，或请上级机关派发。");
         if (source.Division != task.Division)
             (task.Division, task.Place) = (source.Division, RaisedClues.DescribePlace(source, outlet: null));
         return null;

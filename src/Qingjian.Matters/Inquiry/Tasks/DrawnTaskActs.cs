@@ -39,7 +39,7 @@ internal sealed class FindNobodyIn : EntityAction<FieldTask, ReasonRequest>
     private static readonly Rule<(FieldTask Task, UnitOfWork Work)>[] Rules =
     [
         TaskRules.OfCrew,
-        new("visit-to-come", "已经到批准的检查日期", "", it => it.Task.VisitOn > it.Work.Today, "还没有到批准的检查日期；不能去的，请退回任务。"),
+        new("visit-to-come", "已经到批准的检查日期", "", it => it.Task.VisitOn > it.Work.Today, "尚未到批准的检查日期；如无法前往，请退回任务。"),
     ];
 
     public override Task<Refusal?> Guard(FieldTask entity, UnitOfWork work) => Rules.Check((entity, work));

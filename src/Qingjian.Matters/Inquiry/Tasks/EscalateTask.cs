@@ -10,7 +10,7 @@ internal sealed class EscalateTask : EntityAction<FieldTask, EscalateTask.Escala
     {
         entity.Escalated = request.Percent;
         var notice =
-            request.Percent < 100 ? $"已用 {request.Percent}% 时限，请抓紧"
+            request.Percent < 100 ? $"已用 {request.Percent}% 时限，请尽快办理"
             : request.Percent == 100 ? "已到时限"
             : $"已超时限至 {request.Percent}%，报上级督促";
         work.AddHistory($"“{entity.State.InChinese()}”环节{notice}");

@@ -14,10 +14,10 @@ internal sealed class ExtendTask : EntityAction<FieldTask, ExtendTask.Request>
     [
         new(
             "extension-backwards",
-            "延期后的期限晚于现在和原期限",
+            "延期后的期限应晚于当前时间和原期限",
             "",
             it => it.Until <= it.Now || it.Until <= it.Task.StepDue,
-            "延期后的期限须晚于现在和原期限。"
+            "延期后的期限须晚于当前时间和原期限。"
         )
         {
             Field = "until",

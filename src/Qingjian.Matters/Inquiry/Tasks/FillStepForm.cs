@@ -15,7 +15,7 @@ internal sealed class FillStepForm : EntityAction<FieldTask, FillStepForm.Reques
 
     private static readonly Rule<(FieldTask Task, UnitOfWork Work)>[] Rules =
     [
-        new("step-no-form", "这一环节有要填写的表单", "", it => it.Task.StepForm is null, "这一环节没有要填写的表单。"),
+        new("step-no-form", "这一环节有要填写的表单", "", it => it.Task.StepForm is null, "该环节没有需填写的表单。"),
         new("step-of-others", "由办理这一环节的人填写", "", it => IsInInboxOf(it.Task, it.Work.Caller) ? null : TaskRules.RefuseOtherRole(it.Task)),
         TaskRules.OfRole,
     ];

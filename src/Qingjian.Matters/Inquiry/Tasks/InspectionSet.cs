@@ -80,7 +80,7 @@ internal class InspectionSet(MattersDb db, InquiryLaw law, IWorkplaces workplace
         Measures =
         [
             Measure.Count<Row>("count", "检查次数", "次", "到过现场并已反馈的检查任务，合并实施的算一次", _ => true),
-            Measure.Over<Row>(Aggregate.Sum, "person-times", "出动人次", "人次", "每次现场检查的执法人员人数之和；导入时没有写人员的不计", row =>
+            Measure.Over<Row>(Aggregate.Sum, "person-times", "出动人次", "人次", "每次现场检查的执法人员人数之和；导入时未填写人员的不计", row =>
                 row.Officers.Count > 0 ? row.Officers.Count : null
             ),
             Measure.Count<Row>("found", "发现问题的检查", "次", "反馈为发现问题的现场检查", row => row.Found == true),

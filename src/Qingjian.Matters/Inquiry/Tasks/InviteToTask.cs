@@ -6,7 +6,11 @@ internal sealed class InviteToTask(MattersDb db, IOfficers officers) : EntityAct
     internal sealed record Request(
         long Version,
         [FormField("协同事项")] Joining Joining,
-        [FormField("人员", Code = "companion-unknown", Hint = "找不到的人，请安全管理员先登记到人员名录。其他部门没有账号的人员，派发时写在协同单位里。")]
+        [FormField(
+            "人员",
+            Code = "companion-unknown",
+            Hint = "如未找到该人员，请安全管理员先将其登记到人员名录。其他部门没有账号的人员，派发时写在协同单位中。"
+        )]
             string PersonId
     ) : IRequest;
 
@@ -23,9 +27,9 @@ internal sealed class InviteToTask(MattersDb db, IOfficers officers) : EntityAct
     public override async Task<Refusal?> Execute(FieldTask entity, Request request, UnitOfWork work)
     {
         if ((await ListInvitable(entity, work.Cancellation)).Find(each => each.PersonId == request.PersonId) is not { } person)
-            return Refusal.OfField("companion-unknown", "personId", "请从列表中选择：本市在岗、没有申报回避、还不在这项任务里的人员。");
+            return Refusal.OfField("companion-unknown", "personId", "请从列表中选择：本市在岗、未申报回避、尚未参加该项任务的人员。");
         if (await db.IsSealedFrom(entity.Id, person.PersonId, work.Cancellation))
-            return Refusal.OfField("not-member", "personId", $"这项任务属于保密的专案，请先把{person.Name}加入专案组。");
+            return Refusal.OfField("not-member", "personId", $"该项任务属于保密的专案，请先将{person.Name}加入专案组。");
         entity.Companions =
         [
             .. entity.Companions,

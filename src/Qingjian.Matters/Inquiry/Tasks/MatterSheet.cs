@@ -60,7 +60,7 @@ internal sealed class MatterSheet(InquiryLaw law, IDivisions divisions, TimeProv
         {
             var name = cells.RequireLine(Name, 300);
             if (name.Length > 0 && matters.Exists(each => each.Name == name))
-                cells.AddFault(Name, "上面已经有这个事项。它的几项检查内容请写在同一格里。");
+                cells.AddFault(Name, "该事项与上方重复。同一事项的多项检查内容请填写在同一单元格中。");
             // Tasks name their matters by code, so a matter keeps its code from version to version.
             var existingMatter = currentCatalogue.Matters.FirstOrDefault(each => each.Name == name);
             var code = existingMatter?.Code ?? ShortHash(name);
@@ -72,7 +72,7 @@ internal sealed class MatterSheet(InquiryLaw law, IDivisions divisions, TimeProv
                 cells.AddFault(Kinds, "填写了每年检查比例，请同时填写检查对象。");
             var codes = SplitValues(UserInput.ToHalfWidth(cells.Text(Industries)), '、', ',', ';', ' ', '\n');
             foreach (var unknownCode in codes.Where(each => !industries.Contains(each)))
-                cells.AddFault(Industries, $"没有“{unknownCode}”这个行业代码，请填写两位到四位数字，如26、3011。");
+                cells.AddFault(Industries, $"没有行业代码“{unknownCode}”，请填写两位到四位数字，如26、3011。");
             var questions = SplitValues(cells.Text(Questions), '；', ';', '\n');
             if (questions.Count > MaxQuestions || questions.Exists(each => each.Length > 200))
                 cells.AddFault(Questions, $"最多{MaxQuestions}项，每项不超过200字，请用分号隔开。");

@@ -6,8 +6,7 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// visit.</summary>
 internal sealed class MergeTask(MattersDb db) : EntityAction<FieldTask, MergeTask.Request>
 {
-    internal sealed record Request(long Version, [FormField("一并检查的任务", Hint = "填任务编号；这家企业其他待派发的任务列在页面上")] string Number)
-        : IRequest;
+    internal sealed record Request(long Version, [FormField("一并检查的任务", Hint = "填任务编号；该企业其他待派发的任务列在页面上")] string Number) : IRequest;
 
     public override Task<bool> IsOffered(FieldTask entity, UnitOfWork work) => QueryMergeable(entity).AnyAsync(work.Cancellation);
 
@@ -15,7 +14,7 @@ internal sealed class MergeTask(MattersDb db) : EntityAction<FieldTask, MergeTas
     {
         var number = DocumentNumber.Read(request.Number);
         if (await QueryMergeable(entity).FirstOrDefaultAsync(each => each.Number == number, work.Cancellation) is not { } other)
-            return Refusal.OfField("merge-unknown", "number", "没有这个任务：只能并入同一家企业、还没有派发的任务。");
+            return Refusal.OfField("merge-unknown", "number", "未找到该任务：只能并入同一家企业、还没有派发的任务。");
         if (await work.RunAction<FieldTask, JoinVisit, JoinVisit.MainVisit>(other, new(entity)) is { } why)
             return why;
         foreach (var clue in await db.Clues.Where(clue => clue.TaskId == other.Id && clue.State == ClueState.Inspecting).ToListAsync(work.Cancellation))

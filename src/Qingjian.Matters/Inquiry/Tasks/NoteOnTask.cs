@@ -5,13 +5,13 @@ internal sealed class NoteOnTask : EntityAction<FieldTask, NoteOnTask.Request>
 {
     internal sealed record Request(
         long Version,
-        [FormField("情况", MaxLength = 2000, Hint = "协同检查的写查了什么、发现什么；采样的写点位、因子、样品编号")] string Note
+        [FormField("情况", MaxLength = 2000, Hint = "协同检查请填写检查内容和发现的问题；采样请填写点位、因子、样品编号")] string Note
     ) : IRequest;
 
     private static readonly Rule<(FieldTask Task, UnitOfWork Work)>[] Rules =
     [
-        new("not-companion", "由协同检查或者采样的人员登记", "", it =>
-            it.Task.Companions.Any(each => it.Work.Caller.Is(each.PersonId) && each.Joining != Joining.Informed) ? null : "只有协同检查和采样的人员登记。"
+        new("not-companion", "由协同检查或采样的人员登记", "", it =>
+            it.Task.Companions.Any(each => it.Work.Caller.Is(each.PersonId) && each.Joining != Joining.Informed) ? null : "只有协同检查和采样的人员可以登记。"
         )
         {
             OfCaller = true,

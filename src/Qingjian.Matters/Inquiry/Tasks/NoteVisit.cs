@@ -5,8 +5,9 @@ internal sealed class NoteVisit(MattersDb db) : EntityAction<FieldTask, NoteVisi
 {
     internal sealed record Request(
         long Version,
-        [FormField("政府平台的检查码", MaxLength = 100, Optional = true, Hint = "在当地政府的行政检查平台上为这次检查领的码")] string? OfficialCode = null,
-        [FormField("联合检查的部门", MaxLength = 200, Optional = true, Picker = Picker.Units, Hint = "同一次入企、各查各的事项的其他部门")]
+        [FormField("政府平台的检查码", MaxLength = 100, Optional = true, Hint = "在当地政府的行政检查平台上为本次检查领取的检查码")]
+            string? OfficialCode = null,
+        [FormField("联合检查的部门", MaxLength = 200, Optional = true, Picker = Picker.Units, Hint = "同一次入企、分别检查各自事项的其他部门")]
             string? JointWith = null
     ) : IRequest;
 
@@ -20,7 +21,7 @@ internal sealed class NoteVisit(MattersDb db) : EntityAction<FieldTask, NoteVisi
             UserInput.Optional(UserInput.Line(UserInput.TextOrEmpty(request.JointWith)))
         );
         if ((code, joint) == (entity.OfficialCode, entity.JointWith))
-            return Refusal.Of("visit-same", "没有改动任何一项。");
+            return Refusal.Of("visit-same", "未修改任何内容。");
         if (code is not null)
             await db.ClaimUnique(["visit code", code], work.Cancellation);
         if (
@@ -31,7 +32,7 @@ internal sealed class NoteVisit(MattersDb db) : EntityAction<FieldTask, NoteVisi
                 .FirstOrDefaultAsync(work.Cancellation)
                 is { } otherTaskNumber
         )
-            return Refusal.OfField("visit-code-used", "officialCode", $"这个检查码已经登记在{otherTaskNumber}上，请核对。");
+            return Refusal.OfField("visit-code-used", "officialCode", $"该检查码已经登记在{otherTaskNumber}上，请核对。");
         (entity.OfficialCode, entity.JointWith) = (code, joint);
         work.AddHistory($"检查码：{code ?? "未登记"}；联合检查：{joint ?? "无"}");
         return null;

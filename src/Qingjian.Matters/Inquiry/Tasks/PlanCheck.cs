@@ -12,7 +12,7 @@ internal static class PlanCheck
         [FormField<FieldTask>] string EnterpriseId,
         [FormField<FieldTask>] string Element,
         [FormField<FieldTask>(Property = nameof(FieldTask.Facts), Optional = true, Example = "例如：治污设施运行、危险废物台账")] string Matter,
-        [FormField("目录中的事项", Optional = true, Hint = "可以选几项，一次查完；各项的问题合并进现场检查表。")] IReadOnlyList<string>? Matters = null,
+        [FormField("目录中的事项", Optional = true, Hint = "可多选，一次完成检查；各事项的检查项将合并列入现场检查表。")] IReadOnlyList<string>? Matters = null,
         [FormField("检查方式")] bool OffSite = false
     );
 
@@ -53,7 +53,7 @@ internal static class PlanCheck
     )
     {
         if (await sources.FindEnterprise(request.EnterpriseId, ct) is not { } source)
-            return Refusal.OfField("check-source", "enterpriseId", "没有找到这家单位，或不在您的管辖范围内。");
+            return Refusal.OfField("check-source", "enterpriseId", "未找到该单位，或不在您的管辖范围内。");
         var chosenMatters = law.Matters(db.Today).Body.ListByCodes(request.Matters ?? []).ToList();
         var matter = UserInput.Text(request.Matter) is { Length: > 0 } typed ? typed : string.Join("、", chosenMatters.Select(each => each.Name));
         if (await Rules(rules, law.Sources(db.Today), ct).Check(new(source, request with { Matter = matter })) is { } why)

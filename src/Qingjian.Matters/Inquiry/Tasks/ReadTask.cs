@@ -253,13 +253,13 @@ internal static class ReadTask
             {
                 new($"本环节：{task.State.InChinese()}，等待{limit.WaitsFor}，一般任务 {limit.Hours:0.##} 小时"),
                 new($"优先级{task.Priority.InChinese()}{(task.Alert ? "，战时" : "")}：按系数缩短"),
-                new(task.Extended > 0 ? $"已延期 {task.Extended} 次，以最近一次批准的期限为准" : "没有延期"),
+                new(task.Extended > 0 ? $"已延期 {task.Extended} 次，以最近一次批准的期限为准" : "未延期"),
             };
         var inputs = new List<WhyInput> { new("本环节开始", FormatTime(task.StepSince)) };
         if (task.FeedbackBy is { } feedback)
             inputs.Add(new("反馈期限", FormatTime(feedback)));
         if (task.OuterDueAt is { } outer)
-            inputs.Add(new($"{task.OuterChannel}的期限，各环节不晚于它", FormatTime(outer)));
+            inputs.Add(new($"{task.OuterChannel}的期限，各环节均不得晚于该期限", FormatTime(outer)));
         if (task.DueAt is { } taskDue)
             inputs.Add(new("整个任务的期限", FormatTime(taskDue)));
         return new Why(

@@ -19,7 +19,7 @@ internal sealed class ReassignTask(DispatchTask dispatch, CrewFitness fitness, T
     {
         var sameCrew = entity.LeadPersonId == request.Lead && entity.SecondPersonId == request.Second;
         if (sameCrew && (request.VisitOn ?? entity.VisitOn) == entity.VisitOn)
-            return Refusal.OfField("same-officers", "second", "承办人和检查日期都没有变化，请选择要换上的人员，或者另选一天。");
+            return Refusal.OfField("same-officers", "second", "承办人和检查日期均未变化，请选择改派的人员或其他日期。");
         var (previousCrew, previousDay) = (string.Join("、", entity.Crew.Select(member => member.Name)), entity.VisitOn);
         if (
             (

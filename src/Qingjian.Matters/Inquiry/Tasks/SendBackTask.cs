@@ -10,9 +10,9 @@ internal sealed class SendBackTask(MattersDb db) : EntityAction<FieldTask, Reaso
     private Rule<(FieldTask Task, UnitOfWork Work)>[] Rules =>
         [
             TaskRules.NotOwn,
-            new("task-in-case", "检查还没有作为案件的依据", "", async it =>
+            new("task-in-case", "检查尚未作为案件的依据", "", async it =>
                 await db.Clues.AnyAsync(clue => clue.TaskId == it.Task.Id && clue.CaseId != null, it.Work.Cancellation)
-                    ? "本次检查已经作为案件的依据，不能退回返工；需要补充的，请在案件中补充调查。"
+                    ? "本次检查已经作为案件的依据，不能退回返工；如需补充，请在案件中补充调查。"
                     : null
             ),
         ];

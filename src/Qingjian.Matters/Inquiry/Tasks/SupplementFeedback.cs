@@ -19,7 +19,7 @@ internal sealed class SupplementFeedback(MattersDb db, CarryFindings findings) :
         [
             TaskRules.OfCrew,
             new("no-sealed-record", "有封存的笔录", "", async it =>
-                await Record(it.Task, it.Work) is null ? "这项任务还没有封存的笔录，不能只补充文字，请先到现场检查。" : null
+                await Record(it.Task, it.Work) is null ? "该项任务尚未封存的笔录，不能只补充文字，请先到现场检查。" : null
             ),
         ];
 

@@ -29,7 +29,7 @@ internal sealed class ConcludeVisit(MattersDb db, CarryFindings findings) : Enti
     public override Task<Refusal?> Guard(FieldTask entity, UnitOfWork work) =>
         Task.FromResult(
             entity.NotOfCrew(work.Caller)
-                ?? (entity.NeedsConclusion == true ? null : Refusal.Of("samples-open", "还有样品没有登记结果或者没有告知当事人，请先在样品页办理。"))
+                ?? (entity.NeedsConclusion == true ? null : Refusal.Of("samples-open", "还有样品未登记结果或未告知当事人，请先在样品页办理。"))
         );
 
     public override async Task<Refusal?> Execute(FieldTask entity, Request request, UnitOfWork work)

@@ -13,7 +13,7 @@ internal static class TaskHeadline
             { State: TaskState.AwaitingResults } => "已采样，待监测结果",
             { State: TaskState.Returned, ReturnReason: { } why } => $"任务被退回：{Headline.Of(why)}",
             { State: TaskState.Rework } => $"检查反馈被退回：{DescribeRequest(task)}",
-            { State: TaskState.OnSite } => $"已到现场，还没有提交反馈：{DescribeRequest(task)}",
+            { State: TaskState.OnSite } => $"已到现场，尚未提交反馈：{DescribeRequest(task)}",
             _ => DescribeRequest(task),
         };
 

@@ -7,8 +7,8 @@ internal sealed class TaskRules(MattersDb db, ISources sources, IListings listin
         it.Task.NotOfCrew(it.Work.Caller)
     );
 
-    public static readonly Rule<(FieldTask Task, UnitOfWork Work)> NotOwn = new("own-task", "不由任务的承办人核验、退回、办结或者延期", "", it =>
-        it.Task.HasCrewMember(it.Work.Caller) ? "您是这项任务的承办人，不能核验、退回、办结或者延长自己的任务，请由其他人员办理。" : null
+    public static readonly Rule<(FieldTask Task, UnitOfWork Work)> NotOwn = new("own-task", "不由任务的承办人核验、退回、办结或延期", "", it =>
+        it.Task.HasCrewMember(it.Work.Caller) ? "您是该项任务的承办人，不能核验、退回、办结或延长自己的任务，请由其他人员办理。" : null
     )
     {
         OfCaller = true,
@@ -26,7 +26,7 @@ internal sealed class TaskRules(MattersDb db, ISources sources, IListings listin
     ];
 
     public static readonly Rule<SourceEnterprise?> Operating = new("check-closed", "日常检查的对象没有关闭", "", it =>
-        it?.State == EnterpriseState.Closed ? $"{it.Name}已关闭，不安排日常检查；有线索的请登记线索。" : null
+        it?.State == EnterpriseState.Closed ? $"{it.Name}已关闭，不安排日常检查；如有线索，请登记线索。" : null
     )
     {
         Field = "enterpriseId",
@@ -43,9 +43,9 @@ internal sealed class TaskRules(MattersDb db, ISources sources, IListings listin
     public Rule<DateOnly?> VisitAhead => new("visit-past", "检查日期不早于今天", "", day => day < db.Today, "检查日期不能早于今天。") { Field = "visitOn" };
 
     public Rule<IReadOnlyList<string>?> KnownMatters =>
-        new("check-matters", "检查事项在事项目录里", "", codes =>
+        new("check-matters", "检查事项在事项目录中", "", codes =>
             codes is not null && law.Matters(db.Today).Body.ListByCodes(codes).Count() < codes.Distinct().Count()
-                ? "事项目录里没有所选的事项，请刷新后重新选择。"
+                ? "事项目录中没有所选的事项，请刷新后重新选择。"
                 : null
         )
         {
@@ -67,5 +67,5 @@ internal sealed class TaskRules(MattersDb db, ISources sources, IListings listin
     public static Refusal RefuseOtherRole(FieldTask task) => Refusal.OfCaller("step-of-others", $"按本单位的联动规则，{task.WaitsFor}不由您的岗位办理。");
 
     public Rule<DateTimeOffset?> DueAheadRule(string field) =>
-        new("task-due", "办结期限还没有过去", "", due => due <= db.Now, "办结期限已经过去，请改正。") { Field = field };
+        new("task-due", "办结期限未过", "", due => due <= db.Now, "办结期限已过，请改正。") { Field = field };
 }

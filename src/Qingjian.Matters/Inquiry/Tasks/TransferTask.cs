@@ -14,12 +14,12 @@ internal sealed class TransferTask(IOfficers officers, TaskClock clock) : Entity
         new("unit-elsewhere", "接收单位的辖区包含任务所在地", "", it =>
             it.Task.Division.StartsWith(DivisionScope.Prefix(it.Unit.Division), StringComparison.Ordinal)
                 ? null
-                : $"{it.Unit.ShortName}的辖区不包含任务所在地，不能转办给它。"
+                : $"{it.Unit.ShortName}的辖区不包含任务所在地，不能向其转办。"
         )
         {
             Field = "organisationId",
         },
-        new("unit-same", "转给另一个单位", "", it => it.Unit.Id == it.Task.OrganisationId ? $"任务已经在{it.Unit.ShortName}，不用转办。" : null)
+        new("unit-same", "转给另一个单位", "", it => it.Unit.Id == it.Task.OrganisationId ? $"任务已经在{it.Unit.ShortName}，无需转办。" : null)
         {
             Field = "organisationId",
         },
@@ -28,7 +28,7 @@ internal sealed class TransferTask(IOfficers officers, TaskClock clock) : Entity
     public override async Task<Refusal?> Execute(FieldTask entity, Request request, UnitOfWork work)
     {
         if (await officers.FindOrganisation(request.OrganisationId, work.Cancellation) is not { } unit)
-            return Refusal.OfField("unit-unknown", "organisationId", "没有找到这个单位，请重新选择。");
+            return Refusal.OfField("unit-unknown", "organisationId", "未找到该单位，请重新选择。");
         if (Rules.FindFirstRefusal((entity, unit)) is { } why)
             return why;
         (entity.OrganisationId, entity.OrganisationName) = (unit.Id, unit.ShortName);

@@ -30,7 +30,7 @@ internal sealed class VisitBriefs(MattersDb db, VisitBudget budget) : IPaperBrie
                     : task.ArrivedAt is null ? "任务已有变动"
                     : "已经到过现场",
                 Decisive = replaced ? "任务重新派发后另有审批表" : $"任务现在是“{task.State.InChinese()}”",
-                Rest = "。已经在纸上签过，或者不必再签的，请打开后取消网上签名。",
+                Rest = "。如已在纸质文书上签名或无需再签，请打开后取消网上签名。",
             };
         brief = brief with { Group = WorkGroup.Depart, NeededBy = BeijingTime.EndOf(day), Waiting = string.Join("、", task.Crew.Select(each => each.Name)) };
         var (earlier, visits) = (await ListEarlierVisits(task, ct), await budget.CountVisits(task, day, ct));

@@ -64,7 +64,7 @@ internal sealed class VisitBudget(MattersDb db, ISources sources, InquiryLaw law
             ? Refusal.OfField(
                 "visit-cap",
                 "visitOn",
-                $"{task.Target}{day.Year}年已安排检查{visits.Made}次，达到上限{visits.Cap}次。确需检查的，请申请超频次检查，由局领导批准；也可以改为非现场检查。"
+                $"{task.Target}{day.Year}年已安排检查{visits.Made}次，达到上限{visits.Cap}次。如确需检查，请申请超频次检查，由局领导批准；也可以改为非现场检查。"
             )
             : null;
     }

@@ -34,8 +34,8 @@ internal static class VisitCode
     public static void Map(RouteGroupBuilder tasks, RouteGroupBuilder publicRoutes)
     {
         tasks.MapGet("/{id}/door-code", Code).Requires(Permission.HandleTasks).WithSummary("任务的入企二维码");
-        publicRoutes.MapGet("/{code}", ShowVisit).Open().LimitPerHour(300, "查询得太频繁，请过一会儿再扫。").WithSummary("扫码入企：核对执法人员和检查事由");
-        publicRoutes.MapPost("/{code}/rate", Rate).Open().LimitPerHour(60, "操作得太频繁，请过一会儿再试。").WithSummary("企业评价一次入企检查");
+        publicRoutes.MapGet("/{code}", ShowVisit).Open().LimitPerHour(300, "查询过于频繁，请稍后再扫码。").WithSummary("扫码入企：核对执法人员和检查事由");
+        publicRoutes.MapPost("/{code}/rate", Rate).Open().LimitPerHour(60, "操作过于频繁，请稍后再试。").WithSummary("企业评价一次入企检查");
     }
 
     // Only the officers who make the visit may show the code.
@@ -103,7 +103,7 @@ internal sealed class RateVisit : EntityAction<FieldTask, RateVisit.Request>
 {
     internal sealed record Request(VisitRating Rating, [FormField("说明", MaxLength = 500, Optional = true)] string? Remark = null);
 
-    private static readonly Rule<FieldTask>[] Rules = [new("visit-rated", "只评价一次", "", it => it.Rating is not null, "已经评价过了，谢谢。")];
+    private static readonly Rule<FieldTask>[] Rules = [new("visit-rated", "只评价一次", "", it => it.Rating is not null, "您已评价，谢谢。")];
 
     public override Task<Refusal?> Guard(FieldTask entity, UnitOfWork work) => Rules.Check(entity);
 

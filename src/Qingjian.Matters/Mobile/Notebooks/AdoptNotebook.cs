@@ -20,7 +20,7 @@ internal sealed class AdoptNotebook(MattersDb db, FileNotebook filing, ArriveByP
             return null;
         var parsed = await ParsedNotebook.Load(db, entity, work.Cancellation);
         if (parsed.AsArrival() is not { } arrival || await db.Tasks.FirstOrDefaultAsync(task => task.Id == entity.TaskId, work.Cancellation) is not { } task)
-            return Refusal.Of("task-moved-on", "记录里没有到场记录，或者任务不在您的辖区，不能入卷。请留存，或者请上级机关处理。");
+            return Refusal.Of("task-moved-on", "记录中没有到场记录，或任务不在您的辖区，不能入卷。请留存，或请上级机关处理。");
         var record = await db.Inspections.FirstOrDefaultAsync(
             each => each.Id == task.InspectionId && each.OnPhone && each.State == InspectionState.Draft,
             work.Cancellation

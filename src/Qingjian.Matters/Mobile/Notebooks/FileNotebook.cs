@@ -70,8 +70,8 @@ internal sealed class FileNotebook(MattersDb db, Intake intake, CloseNotebook cl
             : null;
 
     private static string? CheckIntegrity(ParsedNotebook parsed, SignedSheet sheet) =>
-        parsed.Notes.Count < parsed.Rows.Count ? "有的记录本程序读不懂，请系统管理员升级程序。"
-        : parsed.Book.Sent.FormSha256 is not null && parsed.Form is null ? "手机上的检查清单不是服务器发出的那一份。"
+        parsed.Notes.Count < parsed.Rows.Count ? "部分记录当前版本无法识别，请系统管理员升级程序。"
+        : parsed.Book.Sent.FormSha256 is not null && parsed.Form is null ? "手机上的检查清单与服务器下发的不一致。"
         : sheet.NotebookId != parsed.Book.Id || !sheet.ShowsItsContent() || sheet.Content.Answers.CountBy(each => each.ItemId).Any(each => each.Value > 1)
             ? "签字时阅读的文字与笔录内容不一致。"
         : sheet.Exhibits.Any(each => parsed.Files.GetValueOrDefault(each.FileId)?.Sha256 != each.Sha256) ? "笔录所列的证据与手机传来的不一致。"
@@ -87,10 +87,10 @@ internal sealed class FileNotebook(MattersDb db, Intake intake, CloseNotebook cl
             { FileId: { } photo } => sheet.Exhibits.Any(each => each.FileId == photo),
             _ => false,
         };
-        return !secondWasPresent ? $"没有{second.Name}到场的有效记录（扫码或者亮证照片）。"
+        return !secondWasPresent ? $"没有{second.Name}到场的有效记录（扫码或亮证照片）。"
             : sheet.Colleague is { } tally && !await PhoneCode.IsValid(db, holders, tally, parsed.Book.Id, second.PersonId, ct)
                 ? $"并入笔录的码不是{second.Name}的手机出具的。"
-            : sheet.Content.WithdrawalOfferedAt is null ? "没有记录询问当事人是否申请回避。"
+            : sheet.Content.WithdrawalOfferedAt is null ? "未记录询问当事人是否申请回避。"
             : null;
     }
 

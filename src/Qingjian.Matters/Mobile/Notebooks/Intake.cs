@@ -66,7 +66,7 @@ internal sealed class Intake(
         if (new ParsedNotebook(book, first, []).AsArrival() is not { } arrival)
             return null;
         if (await db.Tasks.EvenWithheld().FirstOrDefaultAsync(task => task.Id == book.TaskId, ct) is not { } task)
-            return Refusal.Of("task-moved-on", "这项任务已经转到别的辖区。");
+            return Refusal.Of("task-moved-on", "该项任务已经转到其他辖区。");
         return await CheckPhoneNotLost(book, ct)
             ?? await arriving.CheckVisitCounts(task, arrival, ct)
             ?? await db.RunAsDoneBy(book.GetWriter(), () => tasks.Run<ArriveByPhone, ArriveByPhone.Arrival>(task, arrival, ct));
@@ -74,7 +74,7 @@ internal sealed class Intake(
 
     public async Task<Refusal?> CheckPhoneNotLost(Notebook book, CancellationToken ct) =>
         await db.Set<Phone>().IgnoreQueryFilters().AnyAsync(phone => phone.Id == book.PhoneId && phone.State == PhoneState.Lost, ct)
-            ? Refusal.Of("phone-lost", "这部手机已经报失，它传来的记录须由负责人核实。")
+            ? Refusal.Of("phone-lost", "该手机已经报失，其上传的记录须由负责人核实。")
             : null;
 
     public Task<Inspection?> FindRecord(Notebook book, CancellationToken ct) =>

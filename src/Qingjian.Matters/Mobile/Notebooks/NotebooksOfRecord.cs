@@ -46,7 +46,7 @@ internal sealed class NotebooksOfRecord(MattersDb db, ReadProgress progress) : I
                 ("拍摄人", each.PersonName),
                 ("拍摄时间", FormatTime(each.At)),
                 ("手机时钟", FormatTime(each.Clock.Device)),
-                ("服务器收到摘要", FormatTime(each.NotedAt)),
+                ("服务器收到校验值", FormatTime(each.NotedAt)),
                 ("签名", each.Covered ? "在笔录签名的范围内" : "不在笔录签名的范围内"),
                 ("标注", string.Join('；', each.Marks)),
             ]

@@ -14,15 +14,15 @@ internal static class Oddities
         else if (Math.Abs((double)offset) > tolerance.TotalMilliseconds)
             yield return $"手机的时钟{(offset > 0 ? "慢" : "快")} {Math.Abs((double)offset) / 60_000:0} 分钟，已按服务器校正";
         if (note.At - receivedAt > tolerance)
-            yield return "记录的时间晚于服务器收到它的时间";
+            yield return "记录的时间晚于服务器收到的时间";
         // Only photos are checked, because a film is recorded for minutes before it is stored.
         if (note.Exhibit is { Medium: ExhibitMedium.Photo } photo && note.Clock.Device - photo.MadeAt > tolerance * 10)
             yield return $"文件是 {BeijingTime.ClockOf(photo.MadeAt):yyyy-MM-dd HH:mm} 生成的，不是当场拍摄";
         if (note.Exhibit is { Whole: false })
-            yield return "存到一半中断，只有前一部分";
+            yield return "保存中断，仅有前一部分";
         if (note.Fix is not { } fix)
         {
-            yield return "没有定位";
+            yield return "无定位";
             yield break;
         }
         var here = new Coordinates(fix.Longitude, fix.Latitude);

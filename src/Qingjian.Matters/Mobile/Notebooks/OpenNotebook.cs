@@ -42,7 +42,7 @@ internal static class OpenNotebook
         var phone = await db.Set<Phone>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == cover.PhoneId, ct);
         if (phone is null || !Intake.MayCarry(db.Caller, phone.PersonId) || await db.Set<Notebook>().IgnoreQueryFilters().AnyAsync(book => book.Id == id, ct))
             return Refusal
-                .Of("phone-unknown", "这份记录不是您登记的手机记的。请用本人的账号登录，或者导出后交给派发任务的负责人。")
+                .Of("phone-unknown", "该记录并非来自您登记的手机。请用本人的账号登录，或导出后交给派发任务的负责人。")
                 .WithStatus(StatusCodes.Status404NotFound);
         var (owner, name) = await phone.FindOwner(holders, ct);
         var installation = await keys.Get(ct);
@@ -109,5 +109,5 @@ internal static class OpenNotebook
     }
 
     private static Refusal RefuseInvalidCover() =>
-        Refusal.Of("notebook-unfit", "这份记录的签名或者密钥与本系统对不上，没有收下。请保留手机里的数据，并联系系统管理员。");
+        Refusal.Of("notebook-unfit", "该记录的签名或密钥与本系统不一致，未予接收。请保留手机中的数据，并联系系统管理员。");
 }

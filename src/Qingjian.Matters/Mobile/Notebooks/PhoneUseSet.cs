@@ -10,7 +10,7 @@ internal sealed class PhoneUseSet(MattersDb db, IPersonnel personnel, IOfficerRo
     private static readonly DatasetModel Metadata = new("mobile-use", "机构使用移动执法", "传完日期", Permission.ReadClues)
     {
         Grain = Grain.Whole,
-        Measures = [Measure.Rate<Row>("used-rate", "移动执法应用覆盖率", "这段时间有移动执法记录入卷的机构 ÷ 现有持证人员的机构", row => row.Used)],
+        Measures = [Measure.Rate<Row>("used-rate", "移动执法应用覆盖率", "该时段有移动执法记录入卷的机构 ÷ 现有持证人员的机构", row => row.Used)],
     };
 
     public DatasetModel Model => Metadata;

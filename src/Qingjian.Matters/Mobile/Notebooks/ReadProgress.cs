@@ -235,7 +235,7 @@ internal sealed class ReadProgress(MattersDb db, ISources sources, IOfficers off
                 storedFile.At,
                 file.ReceivedAt,
                 Covered: false,
-                [.. new[] { "没有存完时手机的钥匙丢失，这是已存的部分；摘要由服务器算出，时间是文件自带的", file.Fault, certificateWarning }.OfType<string>()]
+                [.. new[] { "保存完成前手机密钥丢失，此为已保存的部分；校验值由服务器计算，时间取自文件", file.Fault, certificateWarning }.OfType<string>()]
             ),
         ];
     }

@@ -41,7 +41,7 @@ internal static class SubmitNotebook
             return Refusal
                 .Of(
                     "notebook-differs",
-                    $"手机上有 {request.Notes} 条记录（末条 {request.Last}），服务器上是 {book.Count} 条（末条 {book.Head}）。请先传完再提交。"
+                    $"手机上有 {request.Notes} 条记录（末条 {request.Last}），服务器上是 {book.Count} 条（末条 {book.Head}）。请全部上传后再提交。"
                 )
                 .WithStatus(StatusCodes.Status409Conflict);
         // The receipt covers the chain of notes, and a remnant is not part of that chain.

@@ -44,7 +44,7 @@ internal static class TakeFile
         var length = await request.Body.ReadAtLeastAsync(sealedBytes, sealedBytes.Length, throwOnEndOfStream: false, ct);
         using var key = await intake.UnwrapKey(book, ct);
         if (PhoneSeal.Open(key, sealedBytes.AsSpan(0, length), $"{id}:{file}:{index}") is not { } bytes)
-            return Refusal.Of("part-damaged", "文件的这一段在手机里或者途中损坏了，请再传一次。");
+            return Refusal.Of("part-damaged", "该文件分段在手机中或传输中损坏，请重新上传。");
         await parts.Put(id + file, index, bytes, ct);
         return null;
     }
@@ -103,6 +103,6 @@ internal static class TakeFile
             book.Target,
             note.Fix is { } fix
                 ? string.Create(CultureInfo.InvariantCulture, $"东经 {fix.Longitude:0.00000}　北纬 {fix.Latitude:0.00000}　误差 {fix.Accuracy:0} 米")
-                : "没有定位",
+                : "无定位",
         ];
 }

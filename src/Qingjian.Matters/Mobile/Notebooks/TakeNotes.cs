@@ -61,16 +61,18 @@ internal static class TakeNotes
         Reply ReceiveNote(SealedNote sent)
         {
             if (PhoneSeal.Open(key, sent.Sealed, $"{id}:{sent.N}") is not { } bytes || !Utf8.IsValid(bytes) || bytes.Contains((byte)0))
-                return new(sent.N, Fate.Refused, "这条记录在手机里或者途中损坏了。");
+                return new(sent.N, Fate.Refused, "该条记录在手机中或传输中损坏。");
             var (text, digest) = (Encoding.UTF8.GetString(bytes), Convert.ToHexStringLower(SHA256.HashData(bytes)));
             if (sent.N <= book.Count)
-                return digestsByNumber.GetValueOrDefault(sent.N) == digest ? new(sent.N, Fate.Have) : new(sent.N, Fate.Refused, "服务器上的这一条内容不同。");
+                return digestsByNumber.GetValueOrDefault(sent.N) == digest
+                    ? new(sent.N, Fate.Have)
+                    : new(sent.N, Fate.Refused, "该条记录与服务器上的内容不一致。");
             if (sent.N > book.Count + 1)
                 return new(sent.N, Fate.Held);
             if (book.Closed || sent.N > MaxNotes)
-                return new(sent.N, Fate.Refused, book.Closed ? "这份记录已经结束。" : $"一份记录最多 {MaxNotes} 条。");
+                return new(sent.N, Fate.Refused, book.Closed ? "该记录已经结束。" : $"一份记录最多 {MaxNotes} 条。");
             if (!text.StartsWith($"{{\"n\":{sent.N},\"prev\":\"{book.Head}\"", StringComparison.Ordinal))
-                return new(sent.N, Fate.Refused, "这一条接不上前一条。");
+                return new(sent.N, Fate.Refused, "该条记录与前一条不连续。");
             db.Add(
                 new NotebookNote
                 {

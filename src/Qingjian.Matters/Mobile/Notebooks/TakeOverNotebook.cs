@@ -10,7 +10,7 @@ internal sealed class TakeOverNotebook(MattersDb db, Intake intake) : EntityActi
     public override async Task<Refusal?> Guard(Notebook entity, UnitOfWork work) =>
         await FindPhoneDraft(entity, work) is { } record
             ? record.CheckCrewMember(work.Caller)
-            : Refusal.Of("notebook-no-record", "这份记录没有正在制作的笔录，不用转。");
+            : Refusal.Of("notebook-no-record", "该记录没有正在制作的笔录，无需转到电脑续写。");
 
     public override async Task<Refusal?> Execute(Notebook entity, ReasonRequest request, UnitOfWork work)
     {

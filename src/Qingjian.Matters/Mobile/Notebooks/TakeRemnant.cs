@@ -24,14 +24,14 @@ internal static class TakeRemnant
         if (parsed.Files.ContainsKey(file))
             return null;
         if (parsed.Notes is [.., { Closed: true }] || parsed.Files.Count >= MaxFiles)
-            return Refusal.Of("notebook-closed", "这份记录已经结束，不能再加文件。请保留手机里的数据，并联系系统管理员。");
+            return Refusal.Of("notebook-closed", "该记录已经结束，不能再添加文件。请保留手机中的数据，并联系系统管理员。");
         using var key = await intake.UnwrapKey(book, ct);
         if (
             request.Parts is < 1 or > TakeNotes.MaxParts
             || PhoneSeal.Open(key, request.About, $"{id}:{file}:about") is not { Length: <= MaxAboutBytes } about
             || Remnant.TryParse(Encoding.UTF8.GetString(about)) is not { } remnant
         )
-            return Refusal.Of("remnant-damaged", "这个文件在手机里损坏了，读不出来。请到相册里找原文件。");
+            return Refusal.Of("remnant-damaged", "该文件在手机中已损坏，无法读取。请在相册中查找原文件。");
         db.Add(
             new NotebookFile
             {

@@ -212,7 +212,7 @@ internal sealed class PreparePack(
     // The party may see the phone, so an informant's words are never used as the headline.
     private async Task<Cause> BuildCause(Clue? response, CancellationToken ct) =>
         response is null
-            ? new("有线索要核查", [])
+            ? new("有线索待核查", [])
             : new(
                 response.Content.Split('。')[0],
                 [.. (await files.Find(response.FileIds, ct)).Where(file => file.Type is "image/png" or "image/jpeg" or "image/webp").Select(file => file.Id)],

@@ -15,7 +15,7 @@ internal static class EnrolPhone
     private static async Task<Outcome<Enrolled>> Handle(Request request, MattersDb db, InstallationKeys keys, Workflow<Phone> workflow, CancellationToken ct)
     {
         if (!db.Caller.May(Permission.Inspect) && !db.Caller.SeesOnlyOwnReports)
-            return Refusal.Of("phone-not-needed", "只有执法人员和网格员登记手机。您的岗位联网使用即可。");
+            return Refusal.Of("phone-not-needed", "仅执法人员和网格员需登记手机。您的岗位联网使用即可。");
         if (FormFields.Validate(request) is { } fault)
             return fault;
         using var key = Phone.TryImportKey(request.PublicKey);

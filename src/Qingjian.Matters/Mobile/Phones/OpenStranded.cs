@@ -22,9 +22,9 @@ internal static class OpenStranded
         if (await db.Set<Phone>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } phone || !db.Caller.Is(phone.PersonId))
             return Refusal.NotFound;
         if (phone.State == PhoneState.Lost)
-            return Refusal.Of("phone-lost", "这部手机已经报失。请负责人登记找回，之后自动再试。");
+            return Refusal.Of("phone-lost", "该手机已经报失。请负责人登记找回，之后自动再试。");
         if (!PendingValueNames.Contains(request.Name) || Decrypt(request, id, await keys.Get(ct)) is not { } text)
-            return Refusal.Of("stranded-unreadable", "旧钥匙加密的这一项打不开。请凭记忆重新登记。");
+            return Refusal.Of("stranded-unreadable", "使用旧密钥加密的该项内容无法打开。请凭记忆重新登记。");
         await db.Commit(new AuditRecord("phone.stranded", "phone", id, $"为{phone.DescribeForInbox().Title}打开旧钥匙加密的待传内容"), ct);
         return new DecryptedValue(Encoding.UTF8.GetString(text));
     }

@@ -61,5 +61,5 @@ internal sealed class Phone : IStateful<PhoneState>
     }
 
     private static Refusal? CheckMayReportLoss(Phone phone, Caller caller) =>
-        caller.Is(phone.PersonId) || caller.May(Permission.DispatchTasks) ? null : Refusal.OfCaller("phone-of-other", "手机由本人或者派发任务的负责人报失。");
+        caller.Is(phone.PersonId) || caller.May(Permission.DispatchTasks) ? null : Refusal.OfCaller("phone-of-other", "手机由本人或派发任务的负责人报失。");
 }

@@ -11,7 +11,7 @@ internal sealed class ApproveOtherOfficer(MattersDb db, ApproveSighting approval
 
     public override Task<Refusal?> Guard(Sighting entity, UnitOfWork work) =>
         Task.FromResult(
-            entity.CheckMayDecide(work.Caller) ?? (entity.SecondChanged ? null : Refusal.Of("nothing-corrected", "检查人员与审批表相同，不需要再批准。"))
+            entity.CheckMayDecide(work.Caller) ?? (entity.SecondChanged ? null : Refusal.Of("nothing-corrected", "检查人员与审批表相同，无需再批准。"))
         );
 
     public override async Task<Refusal?> Execute(Sighting entity, EmptyRequest request, UnitOfWork work)
@@ -21,7 +21,7 @@ internal sealed class ApproveOtherOfficer(MattersDb db, ApproveSighting approval
             await db.Tasks.FirstOrDefaultAsync(each => each.Id == taskId, work.Cancellation) is not { } task
             || await db.Clues.FirstOrDefaultAsync(each => each.Id == entity.ClueId, work.Cancellation) is not { } clue
         )
-            return Refusal.Of("task-moved-on", "这项任务已经转到别的辖区，请由上级机关的局领导批准。");
+            return Refusal.Of("task-moved-on", "该项任务已经转到其他辖区，请由上级机关的局领导批准。");
         entity.SecondChanged = false;
         var facts = approval.BuildApprovalFields(entity, clue, task, work);
         Field correctionNote = new("更正说明", $"{PaperWords.Of(entity.DecidedAt!.Value)}批准的审批表所列检查人员有误，以本表为准。");

@@ -17,10 +17,10 @@ internal sealed class ApproveSighting(MattersDb db, TakeSighting sightings, Sigh
         if (entity.CheckMayDecide(work.Caller) is { } refusal)
             return refusal;
         if (entity.ClueId is { } id && !await db.Clues.AnyAsync(clue => clue.Id == id && clue.State == ClueState.Registered, work.Cancellation))
-            return Refusal.Of("sighting-moved-on", "线索已经另行办理，不能再补办这次检查的审批。");
+            return Refusal.Of("sighting-moved-on", "线索已经另行办理，不能再补办本次检查的审批。");
         return (await sightings.ValidateCrew(entity, work.Cancellation)).Try(out _, out var why)
             ? null
-            : Refusal.Of(why.Code, $"{string.Concat(why.Fields!.Values.SelectMany(each => each))}这次检查不能批准，可以不予批准后另派人员核查。");
+            : Refusal.Of(why.Code, $"{string.Concat(why.Fields!.Values.SelectMany(each => each))}本次检查不能批准，可以不予批准后另派人员核查。");
     }
 
     public override async Task<Refusal?> Execute(Sighting entity, EmptyRequest request, UnitOfWork work)

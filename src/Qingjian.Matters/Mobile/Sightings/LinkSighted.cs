@@ -10,7 +10,7 @@ internal sealed class LinkSighted(MattersDb db, ISources sources, ICasesOfClue c
 {
     internal sealed record Request(
         long Version,
-        [FormField("企业", Optional = true, Hint = "原来关联错了、又没有它的档案的，留空")] string? EnterpriseId = null
+        [FormField("企业", Optional = true, Hint = "如原关联有误且该单位尚无档案，请留空")] string? EnterpriseId = null
     ) : IRequest;
 
     public override async Task<Refusal?> Guard(Sighting entity, UnitOfWork work) =>
@@ -18,7 +18,7 @@ internal sealed class LinkSighted(MattersDb db, ISources sources, ICasesOfClue c
         ?? (
             await db.Clues.AnyAsync(clue => clue.Id == entity.ClueId && (clue.CaseId ?? clue.SpotPenaltyId) != null, work.Cancellation)
             && await cases.AnyInFile(entity.ClueId!, work.Cancellation)
-                ? Refusal.Of("already-filed", "已经对这家企业提请立案或当场处罚，当事人请在案件里更正。")
+                ? Refusal.Of("already-filed", "已经对该企业提请立案或当场处罚，当事人请在案件中更正。")
                 : null
         );
 

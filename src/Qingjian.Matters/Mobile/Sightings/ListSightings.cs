@@ -10,7 +10,7 @@ internal static class ListSightings
     // A plant is registered by one point, and its fence may be far from that.
     private const int NearMetres = 500;
 
-    internal sealed record Filter([Offered("还没有档案的")] bool Unregistered = false, string? ClueId = null);
+    internal sealed record Filter([Offered("尚未建档的")] bool Unregistered = false, string? ClueId = null);
 
     internal sealed record Row(
         string Id,
@@ -85,7 +85,7 @@ internal static class ListSightings
         ["target"] = new("对象", 28),
         ["state"] = new("状态"),
         ["dueAt"] = new("补办审批期限") { IsRunning = row => row.State == SightingState.Unapproved, EmptyText = "不需审批" },
-        ["matter"] = new("看到的情况", 34),
+        ["matter"] = new("现场情况", 34),
         ["place"] = new("地点", 24),
         ["personName"] = new("发现人", 12),
         ["foundAt"] = new("发现时间"),

@@ -9,7 +9,7 @@ internal sealed class RegisterSighted(MattersDb db, ISources sources, LinkSighte
     internal sealed record Request(
         long Version,
         [FormField("种类")] FoundKind Kind,
-        [FormField("名称", MaxLength = 100, Hint = "没有字号的，写明谁的什么场所")] string Name,
+        [FormField("名称", MaxLength = 100, Hint = "如无字号，请填写经营者和场所名称")] string Name,
         [FormField("地址")] string Address,
         [FormField("统一社会信用代码", MaxLength = 30, Optional = true)] string? CreditCode = null,
         [FormField("法定代表人或经营者", MaxLength = 50, Optional = true)] string? Representative = null,
@@ -21,7 +21,7 @@ internal sealed class RegisterSighted(MattersDb db, ISources sources, LinkSighte
     public override Task<Refusal?> Guard(Sighting entity, UnitOfWork work) =>
         Task.FromResult(
             entity.CheckMayRegister(work.Caller)
-                ?? (entity.EnterpriseId is null ? null : Refusal.Of("sighting-registered", "已经有档案了。关联错了的，请用“关联已有档案”改正。"))
+                ?? (entity.EnterpriseId is null ? null : Refusal.Of("sighting-registered", "已有档案。如关联有误，请用“关联已有档案”改正。"))
         );
 
     public override async Task<Refusal?> Execute(Sighting entity, Request request, UnitOfWork work)
@@ -45,11 +45,11 @@ internal sealed class RegisterSighted(MattersDb db, ISources sources, LinkSighte
                 .Values.Concat(linkedSightings.Where(each => !names.ContainsKey(each.EnterpriseId!)).Select(each => each.Target))
                 .Any(known => UserInput.NameKey(known) == key)
         )
-            return Refusal.OfField("source-known", "name", $"“{name}”已经有档案，请用“关联已有档案”；确是另一处的，请在名称里写明位置。");
+            return Refusal.OfField("source-known", "name", $"“{name}”已经有档案，请用“关联已有档案”；如确为另一处，请在名称中写明位置。");
         if (code is not null && !request.AnotherPlant && await sources.AllPlantIds(code, work.Cancellation) is [var sisterPlantId, ..])
         {
             var registeredText = names.TryGetValue(sisterPlantId, out var other) ? $"已登记为“{other}”。是同一处的请用“关联已有档案”" : "已由其他地区登记";
-            return Refusal.OfField("source-known", "creditCode", $"这个信用代码{registeredText}；是它的另一个厂区的，请在下面注明。");
+            return Refusal.OfField("source-known", "creditCode", $"该信用代码{registeredText}；如为该单位的另一厂区，请在下方注明。");
         }
 
         var note = $"{entity.PersonName}于{BeijingTime.InChinese(BeijingTime.DayOf(entity.FoundAt))}现场发现。";

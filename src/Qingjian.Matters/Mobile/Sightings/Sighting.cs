@@ -49,7 +49,7 @@ internal sealed class Sighting : IStateful<SightingState>, IWithdrawable
     public double? Latitude { get; init; }
     public required string Element { get; init; }
 
-    [FormField("看到的情况", MaxLength = 4000)]
+    [FormField("现场情况", MaxLength = 4000)]
     public required string Matter { get; set; }
 
     // 当事人; what is not known is null or empty.

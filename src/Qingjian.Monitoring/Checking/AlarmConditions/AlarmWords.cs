@@ -41,7 +41,7 @@ internal static class AlarmWords
             _ => "小时",
         };
         if (term.Kind == AlarmTermKind.NoData)
-            return $"{name}{period}数据{term.Minutes}分钟没有收到";
+            return $"{name}{period}数据{term.Minutes}分钟未收到";
         var value = term.Value switch
         {
             AlarmValue.Judged => "值",

@@ -18,9 +18,9 @@ internal static class ConditionForms
     public static async Task<Refusal?> Validate(ConditionForm form, string area, ISources sources, CancellationToken ct)
     {
         if (form.Name.Trim().Length is < 2 or > 60)
-            return Refusal.OfField("alarm-name", "name", "请给报警条件起一个名称，2到60个字，例如：锅炉二氧化硫逼近限值。");
+            return Refusal.OfField("alarm-name", "name", "请填写报警条件的名称，2到60个字，例如：锅炉二氧化硫逼近限值。");
         if (form.Reason.Trim().Length is 0 or > 500)
-            return Refusal.OfField("reason-missing", "reason", "请写明为什么设置或者修改，不超过500字。");
+            return Refusal.OfField("reason-missing", "reason", "请填写设置或修改的理由，不超过500字。");
         return await Validate(form.Scope, area, sources, ct) ?? Validate(form.Rule);
     }
 
@@ -37,16 +37,16 @@ internal static class ConditionForms
     public static async Task<Refusal?> Validate(AlarmScope scope, string area, ISources sources, CancellationToken ct)
     {
         if (scope.Medium is { } medium && !Enum.IsDefined(medium))
-            return Refusal.OfField("alarm-medium", "scope", "请选择废水、废气或者不限。");
+            return Refusal.OfField("alarm-medium", "scope", "请选择废水、废气或不限。");
         if (!DivisionScope.Prefix(scope.Division).StartsWith(area, StringComparison.Ordinal) && scope.Division.Length > 0)
-            return Refusal.OfField("alarm-division", "scope", "行政区要在本岗位的管辖范围之内。");
+            return Refusal.OfField("alarm-division", "scope", "行政区须在本岗位的管辖范围之内。");
         if (scope.Industries.Count > 20 || scope.Industries.Any(industry => industry.Length is < 1 or > 4 || !industry.All(char.IsAsciiDigit)))
             return Refusal.OfField("alarm-industry", "scope", "行业填GB/T 4754代码的前几位数字，例如30、3011，最多20个。");
         if (scope.OutletIds.Count > 200)
-            return Refusal.OfField("alarm-outlets", "scope", "一个条件最多点名200个排放口，更多的请按行业或者行政区设置。");
+            return Refusal.OfField("alarm-outlets", "scope", "一个条件最多指定200个排放口，如需更多，请按行业或行政区设置。");
         var found = scope.OutletIds.Count == 0 ? null : await sources.LoadOutlets([.. scope.OutletIds.Distinct()], ct);
         return found is null || found.Count == scope.OutletIds.Distinct().Count()
             ? null
-            : Refusal.OfField("outlet-unknown", "scope", "有排放口不存在或者不在您的辖区，请从列表中选择。");
+            : Refusal.OfField("outlet-unknown", "scope", "部分排放口不存在或不在您的辖区，请从列表中选择。");
     }
 }

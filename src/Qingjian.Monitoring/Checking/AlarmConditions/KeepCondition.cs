@@ -87,7 +87,7 @@ internal sealed class KeepCondition(MonitoringDb db, ISources sources, AlarmLock
         if (FormFields.Validate(request) is { } invalid)
             return invalid;
         if (condition.Enabled == on)
-            return Refusal.Of("alarm-switched", on ? "这个报警条件已经启用。" : "这个报警条件已经停用。");
+            return Refusal.Of("alarm-switched", on ? "该报警条件已经启用。" : "该报警条件已经停用。");
         var before = condition.Wording;
         condition.Enabled = on;
         await Commit(condition, before, on ? "alarm.enable" : "alarm.disable", $"{(on ? "启用" : "停用")}报警条件“{condition.Name}”", request.Reason, ct);

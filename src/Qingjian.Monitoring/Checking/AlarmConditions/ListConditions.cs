@@ -44,7 +44,7 @@ internal static class ListConditions
         },
         ["watched"] = new("监视的排放口（个）", 15),
         ["raised"] = new("正在报警（个）", 18),
-        ["lastStepAt"] = new("最近一次变化") { EmptyText = "没有触发过" },
+        ["lastStepAt"] = new("最近一次变化") { EmptyText = "从未触发" },
         ["editedBy"] = new("最近修改人", 16),
         ["editedAt"] = new("最近修改"),
     };

@@ -73,8 +73,8 @@ internal static class ListStandings
             FormatAs = CellKind.State,
             SortsBy = "level",
         },
-        ["raisedAt"] = new("触发时间") { EmptyText = "没有触发" },
-        ["say"] = new("说明", 46) { EmptyText = "没有触发" },
+        ["raisedAt"] = new("触发时间") { EmptyText = "未触发" },
+        ["say"] = new("说明", 46) { EmptyText = "未触发" },
     };
 
     private static readonly ListDefinition<AlarmStep, StepRow> StepRegister = new(

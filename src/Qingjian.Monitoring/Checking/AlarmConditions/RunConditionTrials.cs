@@ -26,7 +26,7 @@ internal sealed class RunConditionTrials(ConditionTrials trials, IServiceScopeFa
             }
             catch (Exception fault) when (fault is not OperationCanceledException)
             {
-                await trials.Note(trial.Id, new(0, 0, Result: null, "试算没有完成，请稍后再试；一直不成功的，请联系系统管理员查看日志。"), ct);
+                await trials.Note(trial.Id, new(0, 0, Result: null, "试算未完成，请稍后再试；如问题持续，请联系系统管理员查看日志。"), ct);
                 throw;
             }
         }

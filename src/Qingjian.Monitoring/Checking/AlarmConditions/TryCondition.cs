@@ -63,7 +63,7 @@ internal static class TryCondition
             return Refusal.OfField(
                 "try-from",
                 "from",
-                $"条件用到的{ReadSource.DescribeKind(GatherFeed.KindOf(shortest))}从{earliest:yyyy年M月d日}起才有，请选择这一天或者以后的日期。"
+                $"条件用到的{ReadSource.DescribeKind(GatherFeed.KindOf(shortest))}自{earliest:yyyy年M月d日}起生效，请选择该日或以后的日期。"
             );
         var trial = new ConditionTrial(NewId.Make(), db.Caller, request.Scope, request.Rule, from, now);
         await trials.Enqueue(trial, ct);
@@ -74,5 +74,5 @@ internal static class TryCondition
     private static async Task<Outcome<View>> ReadProgress(string id, MonitoringDb db, ConditionTrials trials, CancellationToken ct) =>
         await trials.Find(id, db.Caller.PersonId, ct) is { } view
             ? view
-            : Refusal.Of("trial-gone", "没有这次试算：已经过了一天，或者已经另外试了一次。请再试一次。").WithStatus(StatusCodes.Status404NotFound);
+            : Refusal.Of("trial-gone", "未找到本次试算：已超过一天，或已被新的试算取代。请重新试算。").WithStatus(StatusCodes.Status404NotFound);
 }

@@ -174,7 +174,14 @@ internal sealed class ChartFinding(
         }
         return
         [
-            new("door", "站房门禁", "1为开", [new(DoorState, "门禁状态", ToStepLine(doors))], [], "数采仪上传的门禁状态和门禁日志；两次上传之间按前一次画出"),
+            new(
+                "door",
+                "站房门禁",
+                "1为开",
+                [new(DoorState, "门禁状态", ToStepLine(doors))],
+                [],
+                "数采仪上传的门禁状态和门禁日志；两次上传之间按前一次的状态绘制"
+            ),
             new(
                 "station",
                 "站房与管路状态",

@@ -57,29 +57,29 @@ internal static class CheckOneself
     )
     {
         if (to < from)
-            return Refusal.OfField("period-reversed", "to", "结束日期早于开始日期，请调换。");
+            return Refusal.OfField("period-reversed", "to", "结束日期早于开始日期，请改正。");
         if (to.DayNumber - from.DayNumber >= MaxDays)
             return Refusal.OfField("period-too-long", "to", $"一次最多自查{MaxDays}天，请缩短时段。");
         if (await sources.DutiesOf(outletId, to, ct) is not { } duties)
             return Refusal.NotFound;
         if (book.PatternsOn(to) is not { } rule)
-            return Refusal.Of("no-check-rule", "没有载入该日期的核查规则，请联系系统管理员。");
+            return Refusal.Of("no-check-rule", "未载入该日期的核查规则，请联系系统管理员。");
         var now = BeijingTime.ClockOf(db.Now);
         var (start, end) = (from.ToDateTime(TimeOnly.MinValue), to.AddDays(1).ToDateTime(TimeOnly.MinValue));
         // The current hour has no mean yet.
         if (end > now)
             end = now.Date.AddHours(now.Hour);
         if (end <= start)
-            return Refusal.OfField("period-future", "from", "这个时段还没有数据，请选择已经过去的日期。");
+            return Refusal.OfField("period-future", "from", "该时段尚无数据，请选择此前的日期。");
         var (gathered, found) = await look.RunChecks(duties, start, end, await CheckHours.LoadStopMarks(db, [outletId], end, ct), rule, ct);
         var today = DateOnly.FromDateTime(now);
         IReadOnlyList<PatternHit> hits = [.. found, .. await balances.FindHits(outletId, from, to < today ? to : today.AddDays(-1), ct)];
         var hours = gathered.Factors.Count == 0 ? 0 : gathered.Factors.Max(series => series.Hours.Count(hour => hour.Start >= start && hour.Received));
         var checkCount = rule.Patterns.Keys.Except(RunBureauChecks.Codes).Count();
         var sentence =
-            hours == 0 ? "这个时段没有收到任何小时数据。"
-            : hits.Count == 0 ? $"按{checkCount}项核查检查了{hours}小时的数据，没有发现问题。"
-            : $"按{checkCount}项核查检查了{hours}小时的数据，有{hits.Count}项需要说明或者改正。";
+            hours == 0 ? "该时段未收到任何小时数据。"
+            : hits.Count == 0 ? $"按{checkCount}项核查检查了{hours}小时的数据，未发现问题。"
+            : $"按{checkCount}项核查检查了{hours}小时的数据，有{hits.Count}项需要说明或改正。";
         return new Answer(
             $"{duties.Outlet.Code} {duties.Outlet.Name}",
             duties.Outlet.EnterpriseName,

@@ -21,7 +21,7 @@ internal static class EvidenceSheet
         new("得分", finding => finding.Score, 8),
         new("权重", finding => finding.Weight, 8),
         new("说明", finding => finding.Say, 80),
-        new("规则摘要（SHA-256）", finding => finding.RuleDigest, 66),
+        new("规则校验值（SHA-256）", finding => finding.RuleDigest, 66),
     ];
 
     public static Stream Write(SourceOutlet outlet, IReadOnlyList<CheckFinding> findings, PatternRule rule, ScoredMatter matter, DateTimeOffset now)

@@ -63,7 +63,7 @@ internal static class ListCatalogue
             Hidden = true,
         },
         ["means"] = new("含义", 43),
-        ["cure"] = new("怎么办", 34),
+        ["cure"] = new("处理建议", 34),
         ["thresholds"] = new("阈值", 29) { Hidden = true },
         ["needs"] = new("运行条件", 31) { EmptyText = "收到数据即核查", Hidden = true },
         ["source"] = new("依据", 26) { Hidden = true },

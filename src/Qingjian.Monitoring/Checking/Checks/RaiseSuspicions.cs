@@ -154,7 +154,7 @@ internal sealed class RaiseSuspicions(MonitoringDb db, GatherMorning gather, Rul
         matter.Question switch
         {
             null => "",
-            { AnsweredAt: null } open => $"{BeijingTime.ClockOf(open.AskedAt):M月d日}问过企业，尚未答复。",
+            { AnsweredAt: null } open => $"{BeijingTime.ClockOf(open.AskedAt):M月d日}已向企业核实，尚未答复。",
             var answered when matter.Checks.Count == 0 => $"企业答复（{answered.Cause}）：“{answered.Answer}”。",
             var answered =>
                 $"企业答复（{answered.Cause}）：“{answered.Answer}”与数据对照：{string.Join("；", matter.Checks.Select(check => $"{check.Claim}，{check.Found}"))}。",

@@ -21,14 +21,15 @@ internal static class ReplayFinding
     )
     {
         if (!RecomputeFinding.CanReplay(kept, book))
-            return Refusal.Of("no-replay", "只有按小时数据得出、规则版本仍在库中的发现可以复算；请直接查看它的数据。");
+            return Refusal.Of("no-replay", "只有按小时数据得出、规则版本仍在库中的发现可以复算；请直接查看其数据。");
         await using var system = scopes.AsSystem();
         var hits = await system.ServiceProvider.GetRequiredService<RecomputeFinding>().FindHits(kept, RecomputeFinding.FindRuleVersion(kept, book)!, ct);
         var identicalHit = hits.Find(hit => Math.Round(hit.Statistic, 4) == kept.Statistic);
         var sentence =
             identicalHit is not null ? $"复算结果一致：{identicalHit.Say}。"
-            : hits.MaxBy(hit => hit.Score) is { } other ? $"复算仍有发现，数字不同：{other.Say}。数据其后有补传、更正，或者发现由几次核查合成的，会有这种差别。"
-            : "按现有数据复算，没有这项发现。请查看该时段的数据是否有过补传、更正或者标记。";
+            : hits.MaxBy(hit => hit.Score) is { } other
+                ? $"复算仍有发现，数字不同：{other.Say}。数据其后有补传、更正，或发现由多次核查合并而成时，会出现此类差异。"
+            : "按现有数据复算，未得出该项发现。请查看该时段的数据是否有过补传、更正或标记。";
         return new Replayed(hits.Count > 0, identicalHit is not null, sentence);
     }
 }

@@ -43,9 +43,9 @@ internal static class SetAsideFinding
     private static async Task<Refusal?> SaveDecision(CheckFinding finding, string reason, bool aside, MonitoringDb db, CancellationToken ct)
     {
         if (aside && finding.SetAsideAt is not null)
-            return Refusal.Of("finding-set-aside", "这项发现已经搁置，不需要再搁置。");
+            return Refusal.Of("finding-set-aside", "该项发现已经搁置，无需再搁置。");
         if (!aside && finding.SetAsideAt is null)
-            return Refusal.Of("finding-standing", "这项发现没有搁置，不需要恢复。");
+            return Refusal.Of("finding-standing", "该项发现未搁置，无需恢复。");
         var before = finding.SetAsideReason;
         (finding.SetAsideAt, finding.SetAsideBy, finding.SetAsideReason) = aside
             ? (db.Now, db.Caller.Name, reason)

@@ -33,9 +33,9 @@ internal sealed class UndoResults(MonitoringDb db, RejudgeResults rejudge) : Und
                 ) is
                 { } finding
             )
-                record.KeepBecause($"已经据此得出异常发现“{finding.Name}”；结果有误的，请先排除这条发现，再撤销一次。");
+                record.KeepBecause($"已经据此得出异常发现“{finding.Name}”；如结果有误，请先排除该条发现，再撤销一次。");
             else if (db.Caller.EnterpriseId is not null && result.Outcome == MeasurementOutcome.Exceeded)
-                record.KeepBecause("这个结果超过了登记的限值，企业不能自行撤销；填错的，请导入更正后的结果。");
+                record.KeepBecause("该结果超过了登记的限值，企业不能自行撤销；如填写有误，请导入更正后的结果。");
     }
 
     public override Task OnUndoing(IReadOnlyList<ImportedRecord> records, CancellationToken ct)

@@ -58,7 +58,7 @@ internal sealed class CompareClues(ModelHits hits, LookTwice twice, ISources sou
 
     private static (string Word, string Sentence) DescribeSide(ReplayedClue? clue, PatternRule rule) =>
         clue is null
-            ? ("不提示", $"综合得分不到{rule.ClueFrom:0.##}，或者前后已有线索。")
+            ? ("不提示", $"综合得分不到{rule.ClueFrom:0.##}，或前后已有线索。")
             : (IClueTrial.Raised, $"综合得分{clue.Score:0.##}，达到{rule.ClueFrom:0.##}。");
 
     private static DraftDifference BuildDifference(

@@ -13,8 +13,8 @@ internal sealed class HitSet(MonitoringDb db) : IStoredDataset
         Dimensions = [Dimension.SingleValued<Row>("model", "模型", row => row.Check)],
         Measures =
         [
-            Measure.Count<Row>("count", "命中数", "项", "数据核查的异常发现，补传或者更正后不再成立的不计", _ => true),
-            Measure.Count<Row>("standing", "有效命中", "项", "没有被搁置的异常发现，补传或者更正后不再成立的不计", row => !row.Aside),
+            Measure.Count<Row>("count", "命中数", "项", "数据核查的异常发现，补传或更正后不再成立的不计", _ => true),
+            Measure.Count<Row>("standing", "有效命中", "项", "未搁置的异常发现，补传或更正后不再成立的不计", row => !row.Aside),
             Measure.Count<Row>("aside", "被搁置的命中", "项", "经人工核对后搁置的异常发现", row => row.Aside),
         ],
     };

@@ -58,7 +58,7 @@ internal sealed class ModelHits(MonitoringDb db, ISources sources, UnvisitedMatt
     public async Task<Outcome<IReadOnlyList<OutletPast>>> LoadPast(string division, DateOnly from, DateOnly to, PatternRule rule, CancellationToken ct)
     {
         if (await QueryFindingsAround(division, from, to, rule).CountAsync(ct) > IDataset.MaxRows)
-            return Refusal.Of("dataset-too-many", $"这个范围内的异常发现超过 {IDataset.MaxRows / 10_000} 万条，请缩短时间或者选一个地区。");
+            return Refusal.Of("dataset-too-many", $"该范围内的异常发现超过 {IDataset.MaxRows / 10_000} 万条，请缩短时间或选一个地区。");
         return await LoadWholePast(division, from, to, rule, ct);
     }
 

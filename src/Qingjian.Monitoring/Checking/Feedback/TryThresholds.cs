@@ -33,7 +33,7 @@ internal sealed class TryThresholds(MonitoringDb db, ISources sources, Rulebook 
             return why;
         using var lease = await limiter.Take(ct);
         if (!lease.IsAcquired)
-            return Refusal.Of("tuning-busy", "已有几项试算在进行或者排队，请过一分钟再试。");
+            return Refusal.Of("tuning-busy", "已有多项试算正在进行或排队，请一分钟后再试。");
         await using var system = scopes.AsSystem();
         var (again, twice) = (system.ServiceProvider.GetRequiredService<RecomputeFinding>(), system.ServiceProvider.GetRequiredService<LookTwice>());
 

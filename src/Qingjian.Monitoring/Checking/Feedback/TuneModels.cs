@@ -16,7 +16,7 @@ internal static class TuneModels
     /// <param name="Thresholds">By code of the check and name of the threshold, such as <c>P31.evidence</c>; those that are not named stay.</param>
     /// <param name="Budget">Groundless clues per 100 outlets and month, from which the score of a clue follows.</param>
     internal sealed record Request(
-        [FormField("施行日期", Hint = "自这一天的数据起按新的设置；以前的线索不变")] DateOnly InForceFrom,
+        [FormField("施行日期", Hint = "自该日的数据起按新的设置；以前的线索不变")] DateOnly InForceFrom,
         [FormField("理由", MaxLength = 1000)] string Reason,
         decimal? ClueFrom = null,
         IReadOnlyDictionary<string, decimal>? Weights = null,
@@ -35,9 +35,9 @@ internal static class TuneModels
         var (today, newest) = (db.Today, law.Book.PatternVersions[^1]);
         // Each version restates the whole rule, so a version dated between two others, or drafted alongside a second draft, would be silently overwritten.
         if (new[] { today, newest.Rule.InForceFrom }.Max() is var last && request.InForceFrom <= last)
-            return Refusal.OfField("in-force-from", "inForceFrom", $"施行日期要晚于{last:yyyy-MM-dd}，请改正。");
+            return Refusal.OfField("in-force-from", "inForceFrom", $"施行日期须晚于{last:yyyy-MM-dd}，请改正。");
         if (await db.Set<RuleDraft>().AnyAsync(draft => draft.Kind == IClueTrial.Kind && draft.State == DraftState.Draft, ct))
-            return Refusal.Of("tuning-open", "已经有一份调整模型的草案。请法制人员在“规则草案”中施行或者撤回后，再起草下一份。");
+            return Refusal.Of("tuning-open", "已经有一份调整模型的草案。请法制人员在“规则草案”中施行或撤回后，再起草下一份。");
         if (
             !ApplyBudget(newest, request).Try(out var budgeted, out var why)
             || !budgeted.ApplyTuning(request.ClueFrom, request.Weights).Try(out var weighed, out why)
@@ -45,7 +45,7 @@ internal static class TuneModels
         )
             return why;
         if (string.Join('；', DescribeChanges(newest, tuned)) is not { Length: > 0 } changes)
-            return Refusal.Of("tuning-same", "阈值和权重都与现行规则相同，请先调整再起草。");
+            return Refusal.Of("tuning-same", "阈值和权重均与现行规则相同，请先调整再起草。");
         // An earlier tuning may be the copy of an older file, which lacks the newer models.
         var shipped = newest.Shipped ?? newest;
         var text = BuildRuleJson(law.TextOf(shipped.Rule), shipped, tuned, request.InForceFrom, changes);
@@ -59,16 +59,16 @@ internal static class TuneModels
         if (request.Budget is not { } budget)
             return rule;
         if (request.ClueFrom is not null)
-            return Refusal.OfField("tuning-budget", "budget", "综合得分由误报预算得出，两者请只定一个。");
+            return Refusal.OfField("tuning-budget", "budget", "综合得分由误报率控制值得出，两者只能设定一项。");
         if (rule.Scoring is not { } scoring || scoring.Budgets.FirstOrDefault(row => row.Groundless == budget) is not { } chosen)
-            return Refusal.OfField("tuning-budget", "budget", "这个预算没有测定过，请在“误报预算”列出的几档中选择。");
+            return Refusal.OfField("tuning-budget", "budget", "该控制值未经测定，请在“误报率控制”列出的几档中选择。");
         return rule with { ClueFrom = chosen.ClueFrom, Scoring = scoring with { DefaultBudget = chosen.Groundless } };
     }
 
     private static IEnumerable<string> DescribeChanges(PatternRule was, PatternRule tuned)
     {
         if (tuned.Scoring?.DefaultBudget != was.Scoring?.DefaultBudget)
-            yield return $"误报预算改为每100个排放口每月{tuned.Scoring?.DefaultBudget:0.##}条";
+            yield return $"误报率控制改为每100个排放口每月{tuned.Scoring?.DefaultBudget:0.##}条";
         if (tuned.ClueFrom != was.ClueFrom)
             yield return $"提示线索的综合得分由{was.ClueFrom:0.##}改为{tuned.ClueFrom:0.##}";
         foreach (var check in was.Patterns.Values.Where(check => tuned.Patterns[check.Code].Weight != check.Weight))

@@ -16,7 +16,7 @@ internal sealed record ActTrace(InterventionKind Kind, InterventionRisk Risk, st
         ["suffix.allow"] = new(InterventionKind.Quarantine, InterventionRisk.Low, "未知后缀，隔离", "登记为厂商后缀，接收"),
         ["rule.confirm"] = new(InterventionKind.Rule, InterventionRisk.Medium, "待法制确认", "已确认"),
         ["draft.enact"] = new(InterventionKind.Rule, InterventionRisk.High, "规则草案", "施行"),
-        ["calendar.load"] = new(InterventionKind.Rule, InterventionRisk.Medium, "暂定或者没有该年日历", "按通知的工作日历重算期限"),
+        ["calendar.load"] = new(InterventionKind.Rule, InterventionRisk.Medium, "暂定或没有该年日历", "按通知的工作日历重算期限"),
         ["monitor.edit"] = new(InterventionKind.Register, InterventionRisk.High),
         ["monitor.bind"] = new(InterventionKind.Register, InterventionRisk.High),
         ["monitor.unbind"] = new(InterventionKind.Register, InterventionRisk.High),

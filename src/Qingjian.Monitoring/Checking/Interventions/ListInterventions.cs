@@ -35,7 +35,7 @@ internal static class ListInterventions
     );
 
     private static readonly ListDefinition<Intervention, Row> Definition = new(
-        "干预留痕",
+        "人工干预记录",
         Permission.ReadEvidence,
         ("intervention.export", "list", "interventions"),
         ListTraces
@@ -69,7 +69,7 @@ internal static class ListInterventions
         ["dataTo"] = new("数据结束") { Hidden = true },
         ["before"] = new("之前", 24),
         ["after"] = new("之后", 24),
-        ["reason"] = new("理由", 24) { EmptyText = "没有理由" },
+        ["reason"] = new("理由", 24) { EmptyText = "未附理由" },
     };
 
     public static void Map(RouteGroupBuilder interventions) => Definition.Map<Filter>(interventions);

@@ -104,5 +104,5 @@ internal sealed class ReadActs(MonitoringDb db, VisibleStations stations, ISourc
     }
 
     // The audit log proves what changed without holding the content.
-    private static string DescribeDigest(string? digest) => digest is null ? "没有记录" : $"登记内容摘要 {digest[..16]}…";
+    private static string DescribeDigest(string? digest) => digest is null ? "没有记录" : $"登记内容校验值 {digest[..16]}…";
 }

@@ -59,9 +59,9 @@ internal sealed class ReadMarkTraces(MonitoringDb db)
     {
         var (before, after) = step.Kind switch
         {
-            "mark.make" => ("没有标记", $"{mark.Name}（{DescribeEffect(mark)}）"),
-            "mark.accept" => ("待审核或者存疑", $"采纳，{DescribeEffect(mark)}"),
-            "mark.refuse" => ("待审核或者生效", "不予采纳，照常判定"),
+            "mark.make" => ("未标记", $"{mark.Name}（{DescribeEffect(mark)}）"),
+            "mark.accept" => ("待审核或存疑", $"采纳，{DescribeEffect(mark)}"),
+            "mark.refuse" => ("待审核或生效", "不予采纳，照常判定"),
             "mark.change" or "mark.replaced" => (mark.Name, "由后一标记代替，原标记保留"),
             "mark.withdraw" => (mark.Name, "撤回，照常判定"),
             _ => ("原状", step.Title),

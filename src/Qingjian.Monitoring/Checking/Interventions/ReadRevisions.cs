@@ -90,7 +90,7 @@ internal sealed class ReadRevisions(MonitoringDb db, IReadings readings, Visible
             before.Time,
             before.Time.AddHours(1),
             $"{InterventionWords.FormatHour(before.Time)}小时值重新上传，{pairs.Count}个因子与先前不同",
-            "数采仪重新上传，没有附理由",
+            "数采仪重新上传，未附理由",
             DescribeFactors(pairs.Select(pair => pair.Old)),
             DescribeFactors(pairs.Select(pair => pair.New!)),
             "monitor",

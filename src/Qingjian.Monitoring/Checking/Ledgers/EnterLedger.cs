@@ -53,11 +53,11 @@ internal sealed class EnterLedger(MonitoringDb db, ISources sources, LiveSignals
     public async Task<Outcome<Entered>> Enter(Request request, CancellationToken ct)
     {
         if (await sources.DutiesOf(request.OutletId, request.Day, ct) is not { } duties)
-            return Refusal.OfField("outlet-unknown", "outletId", "没有找到这个排放口，请从列表中选择。");
+            return Refusal.OfField("outlet-unknown", "outletId", "未找到该排放口，请从列表中选择。");
         if (LedgerForm.Validate(duties, request.Figures, request.Note, db.Today) is { } fault)
             return fault;
         if (await db.Set<LedgerDay>().AnyAsync(row => row.OutletId == request.OutletId && row.Day == request.Day && row.SupersededAt == null, ct))
-            return Refusal.OfField("ledger-twice", "day", $"{request.Day:yyyy-MM-dd}的台账已经填报；数值有误的，请在该行点“更正”。");
+            return Refusal.OfField("ledger-twice", "day", $"{request.Day:yyyy-MM-dd}的台账已经填报；如数值有误，请在该行点击“更正”。");
         var (row, audit) = AddFirstRow(duties, request.Figures, request.Note);
         db.NameForSigner(row.OutletId, row.OutletName);
         await db.Commit(audit, ct);
@@ -74,13 +74,13 @@ internal sealed class EnterLedger(MonitoringDb db, ISources sources, LiveSignals
         )
             return Refusal.NotFound;
         if (before.SupersededAt is not null)
-            return Refusal.Of("ledger-superseded", "这条台账已被后来的更正代替，请刷新后更正最新的一条。");
+            return Refusal.Of("ledger-superseded", "该条台账已被后来的更正代替，请刷新后更正最新的一条。");
         if (LedgerForm.Validate(duties, request.Figures, request.Note, db.Today) is { } fault)
             return fault;
         if (LedgerForm.ValidateReason(request.Reason) is { } reasonRefusal)
             return reasonRefusal;
         if (request.Figures == before.Figures)
-            return Refusal.Of("ledger-same", "各项数值与原来相同，没有更正。");
+            return Refusal.Of("ledger-same", "各项数值与原数值相同，未作更正。");
         db.ExpectVersion(before, request.Version);
         var (row, audit) = AddCorrection(before, duties, request.Figures, request.Note ?? before.Note, request.Reason);
         await db.Commit(audit, ct);

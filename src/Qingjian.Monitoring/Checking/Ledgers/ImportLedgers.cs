@@ -39,7 +39,7 @@ internal sealed class ImportLedgers(MonitoringDb db, ISources sources, EnterLedg
     public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
             new(Owners.EnterpriseTitle, "本企业的可以不填。", Width: 32) { Also = [.. Owners.EnterpriseHeadings, "企业"] },
-            new(Owners.OutletTitle, "已登记的排放口，编号或者名称。", Required: true, Example: "DA001", Width: 16) { Also = Owners.OutletHeadings },
+            new(Owners.OutletTitle, "已登记的排放口，编号或名称。", Required: true, Example: "DA001", Width: 16) { Also = Owners.OutletHeadings },
             new(Date, "台账所属的日期，当日结束后填报。", Required: true, Example: "2026-03-01", Width: 12) { Also = ["填报日期", "时间", "年月日"] },
             new(Coal, "废气排放口：当日燃煤量，未燃煤的填0。", Example: "500", Width: 12) { Also = ["煤耗", "用煤量", "耗煤量", "燃料消耗量"] },
             new(Sulfur, "废气排放口：入炉煤收到基全硫分。", Example: "0.8", Width: 12) { Also = ["硫分", "含硫量", "收到基硫分"] },
@@ -87,7 +87,7 @@ internal sealed class ImportLedgers(MonitoringDb db, ISources sources, EnterLedg
             if (before.Figures == figures)
                 cells.Note(Date, "已经填报，数值相同，不再写入。");
             else if (reason.Length == 0)
-                cells.AddFault(Reason, $"这一天已经填报（{before.Figures.InChinese}）；要更正，请写明理由。");
+                cells.AddFault(Reason, $"该日已经填报（{before.Figures.InChinese}）；如需更正，请填写理由。");
             else if (LedgerForm.ValidateReason(reason) is { } reasonRefusal)
                 cells.AddFault(reasonRefusal);
             return cells.ToCheckedRow(Titles, () => Correct(before, dutiesOfDay, figures, note, reason, ct)) with

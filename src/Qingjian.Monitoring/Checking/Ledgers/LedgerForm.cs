@@ -33,16 +33,16 @@ internal static class LedgerForm
 
     /// <summary>Validates the reason for a correction.</summary>
     public static Refusal? ValidateReason(string? reason) =>
-        string.IsNullOrWhiteSpace(reason) ? Refusal.OfField("reason-missing", "reason", "请写明更正的理由，例如：化验室复核了入炉煤全硫分。")
+        string.IsNullOrWhiteSpace(reason) ? Refusal.OfField("reason-missing", "reason", "请填写更正的理由，例如：化验室复核了入炉煤全硫分。")
         : reason.Length > MaxReasonLength ? Refusal.OfField("reason-too-long", "reason", $"理由不超过{MaxReasonLength}字。")
         : null;
 
     private static Refusal? ValidateGas(OutletDuties duties, LedgerFigures figures)
     {
         if (!HasFactor(duties, Balances.SulfurDioxide))
-            return Refusal.OfField("ledger-outlet", "outletId", "该排放口不监测二氧化硫，不需要填报燃煤台账。");
+            return Refusal.OfField("ledger-outlet", "outletId", "该排放口不监测二氧化硫，无需填报燃煤台账。");
         if (figures is not { WaterIn: null, DemandIn: null })
-            return Refusal.OfField("ledger-medium", "waterIn", "废气排放口填报燃煤量、全硫分和脱硫效率，不填进水。");
+            return Refusal.OfField("ledger-medium", "waterIn", "废气排放口填报燃煤量、全硫分和脱硫效率，无需填写进水数据。");
         if (figures.CoalTonnes is not (>= 0 and <= MaxCoal))
             return Refusal.OfField("ledger-coal", "coalTonnes", $"请填写当日燃煤量，0至{MaxCoal:0}吨；当日未燃煤的填0。");
         if (figures.CoalTonnes == 0 && figures is { SulfurPercent: null, EfficiencyPercent: null })
@@ -57,14 +57,14 @@ internal static class LedgerForm
     private static Refusal? ValidateWater(OutletDuties duties, LedgerFigures figures)
     {
         if (!HasFactor(duties, Balances.ChemicalOxygenDemand) && !HasFactor(duties, Balances.WaterFlow))
-            return Refusal.OfField("ledger-outlet", "outletId", "该排放口不监测化学需氧量和流量，不需要填报进水台账。");
+            return Refusal.OfField("ledger-outlet", "outletId", "该排放口不监测化学需氧量和流量，无需填报进水台账。");
         if (figures is not { CoalTonnes: null, SulfurPercent: null, EfficiencyPercent: null })
-            return Refusal.OfField("ledger-medium", "coalTonnes", "废水排放口填报进水量和进水化学需氧量，不填燃煤。");
+            return Refusal.OfField("ledger-medium", "coalTonnes", "废水排放口填报进水量和进水化学需氧量，无需填写燃煤数据。");
         if (figures is { WaterIn: null, DemandIn: null })
             return Refusal.OfField("ledger-empty", "waterIn", "请至少填写进水量、进水化学需氧量中的一项。");
         if (figures.WaterIn is < 0 or > MaxWater)
-            return Refusal.OfField("ledger-water", "waterIn", $"进水量在0至{MaxWater:0}立方米之间。");
-        return figures.DemandIn is < 0 or > MaxDemand ? Refusal.OfField("ledger-demand", "demandIn", $"进水化学需氧量在0至{MaxDemand:0} mg/L之间。") : null;
+            return Refusal.OfField("ledger-water", "waterIn", $"进水量应在0至{MaxWater:0}立方米之间。");
+        return figures.DemandIn is < 0 or > MaxDemand ? Refusal.OfField("ledger-demand", "demandIn", $"进水化学需氧量应在0至{MaxDemand:0} mg/L之间。") : null;
     }
 
     private static bool HasFactor(OutletDuties duties, string code) => duties.Factors.Any(factor => factor.Code == code);

@@ -64,7 +64,7 @@ internal static class ListLedgers
         ["say"] = new("衡算过程", 60) { Hidden = true },
         ["madeBy"] = new("填报人", 16),
         ["madeAt"] = new("填报时间"),
-        ["reason"] = new("更正理由", 23) { EmptyText = "没有更正", Hidden = true },
+        ["reason"] = new("更正理由", 23) { EmptyText = "未更正", Hidden = true },
         ["note"] = new("备注", 20) { Hidden = true },
     };
 

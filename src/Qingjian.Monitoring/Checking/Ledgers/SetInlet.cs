@@ -134,9 +134,9 @@ internal sealed class SetInlet(MonitoringDb db, ISources sources, IStations stat
         if (request.FromOn < Earliest || request.FromOn > today.AddDays(366))
             return Refusal.OfField("inlet-day", "fromOn", "起始日期应在2017年以后、一年之内。");
         if (request.Mn is not null && (station is null || station.EnterpriseId != outlet.EnterpriseId))
-            return Refusal.OfField("inlet-logger", "mn", "该企业没有登记这个MN的数采仪，请先在“一源一档”里登记进水口数采仪。");
+            return Refusal.OfField("inlet-logger", "mn", "该企业未登记该MN的数采仪，请先在“一源一档”中登记进水口数采仪。");
         if (station is not null && !CanBeInlet(station, outlet))
-            return Refusal.OfField("inlet-own", "mn", "这台数采仪监测的是本排放口的出水或者不是废水，请选择监测进水的数采仪。");
+            return Refusal.OfField("inlet-own", "mn", "该数采仪监测的是本排放口的出水或不是废水，请选择监测进水的数采仪。");
         return FormFields.Validate(request);
     }
 }

@@ -20,7 +20,7 @@ internal sealed class UndoLedgers(MonitoringDb db, IServiceScopeFactory scopes) 
             .Select(day => day.LedgerId)
             .ToListAsync(ct);
         foreach (var record in records.Where(each => differing.Contains(each.As<LedgerDay>().Id)))
-            record.KeepBecause("已经用于物料衡算，结果不符；填错了的请更正这一天的台账。");
+            record.KeepBecause("已经用于物料衡算，结果不符；如填写有误，请更正该日的台账。");
     }
 
     // Rebalances here as the system user, because the enterprise may not see findings and the job covers only recently entered days.

@@ -59,7 +59,7 @@ internal sealed class DataQuestion : IStateful<DataQuestionState>, IOfEnterprise
     public InboxSummary DescribeForInbox() =>
         new(
             "data-question",
-            "数据问询",
+            "数据核实",
             $"{EnterpriseName} {OutletName}",
             AskedBy,
             State.InChinese(),
@@ -67,7 +67,7 @@ internal sealed class DataQuestion : IStateful<DataQuestionState>, IOfEnterprise
             State == DataQuestionState.Asked
                 ?
                 [
-                    new InboxEntry("答复问询", AskedAt)
+                    new InboxEntry("答复核实事项", AskedAt)
                     {
                         Permission = Permission.AnswerOrders,
                         Due = DueAt,
@@ -84,7 +84,7 @@ internal sealed class DataQuestion : IStateful<DataQuestionState>, IOfEnterprise
 
 internal static class DataQuestionStateMachine
 {
-    public static readonly StateMachine<DataQuestion, DataQuestionState> Table = new StateMachine<DataQuestion, DataQuestionState>("data-question", "数据问询")
+    public static readonly StateMachine<DataQuestion, DataQuestionState> Table = new StateMachine<DataQuestion, DataQuestionState>("data-question", "数据核实")
         .UserAction<AnswerQuestion, AnswerQuestion.Request>(
             "answer",
             "答复",
@@ -130,16 +130,16 @@ internal static class ListDataQuestions
         string? Answer
     );
 
-    public static readonly ListDefinition<DataQuestion, Row> Definition = new("数据问询", Permission.ReadOrders, question => question.AskedAt)
+    public static readonly ListDefinition<DataQuestion, Row> Definition = new("数据核实", Permission.ReadOrders, question => question.AskedAt)
     {
-        ["subject"] = new("问询事项", 24),
+        ["subject"] = new("核实事项", 24),
         ["enterpriseName"] = new("企业", 27),
         ["outletName"] = new("排放口", 20),
         ["state"] = new("状态"),
         ["dueAt"] = new("答复期限") { IsRunning = row => row.State == DataQuestionState.Asked },
         ["text"] = new("问题", 40) { Paragraph = true },
-        ["askedBy"] = new("问询人", 10),
-        ["askedAt"] = new("问询时间"),
-        ["answer"] = new("企业答复", 40) { EmptyText = "还没有答复", Paragraph = true },
+        ["askedBy"] = new("发起人", 10),
+        ["askedAt"] = new("发起时间"),
+        ["answer"] = new("企业答复", 40) { EmptyText = "尚未答复", Paragraph = true },
     };
 }

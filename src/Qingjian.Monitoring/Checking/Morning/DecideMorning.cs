@@ -27,7 +27,7 @@ internal sealed class DecideMorning(
     internal sealed record Normal(
         IReadOnlyList<string> Keys,
         [FormField("理由", MaxLength = 500)] string Reason,
-        [FormField("截止日期", DaysAhead = NormalSpell.MaxDays, Hint = "只认可已经发生的，选今天")] DateOnly LastDay
+        [FormField("截止日期", DaysAhead = NormalSpell.MaxDays, Hint = "如仅认可已发生的情况，请选择今天")] DateOnly LastDay
     );
 
     internal sealed record Reopen(IReadOnlyList<string> Keys, [FormField("理由", MaxLength = 500)] string Reason);
@@ -78,7 +78,7 @@ internal sealed class DecideMorning(
             )
                 return DecideEach.Missing;
             if (matter.Stage == MorningStage.Clue)
-                return Refusal.Of("morning-clue", "该事项已经转为线索，请在“执法检查 › 线索核查”中办理；转错了的，打开线索，点“更正或撤回”。");
+                return Refusal.Of("morning-clue", "该事项已经转为线索，请在“执法检查 › 线索核查”中办理；如转入有误，请打开线索，点击“更正或撤回”。");
             if (!isListStored)
                 db.Add(todayList);
             var why = await applyDecision(request, matter, outlet, ct);
@@ -91,9 +91,9 @@ internal sealed class DecideMorning(
     private async Task<Refusal?> ApplyDecision(Ask request, GatheredMatter matter, SourceOutlet outlet, CancellationToken ct)
     {
         if (matter.Stage == MorningStage.Normal)
-            return Refusal.Of("morning-normal", "该事项已经定为正常。要问企业，请先撤回结论。");
+            return Refusal.Of("morning-normal", "该事项已经定为正常。如需向企业核实，请先撤回结论。");
         if (DraftQuestion.DraftText(matter) is not { } drafted)
-            return Refusal.Of("morning-tampering", "疑似弄虚作假的不问企业，以免惊动对方。请转线索或者定为正常。");
+            return Refusal.Of("morning-tampering", "疑似弄虚作假的事项不向企业核实，以免影响调查。请转线索或定为正常。");
         // Taking a number acts as a lock against anyone who asks at the same moment.
         await db.NextNumber("data-question", outlet.Division, db.Today.Year, ct);
         var (cause, now) = (matter.Scored.Cause.Code, db.Now);
@@ -101,7 +101,7 @@ internal sealed class DecideMorning(
             matter.Question is { AnsweredAt: null }
             || await db.Set<DataQuestion>().AnyAsync(q => q.OutletId == outlet.Id && q.Code == cause && q.State == DataQuestionState.Asked && q.DueAt > now, ct)
         )
-            return Refusal.Of("morning-asked", "已经问过，企业还没有答复。请等候答复，或者转线索。");
+            return Refusal.Of("morning-asked", "已向企业核实，企业尚未答复。请等候答复，或转线索。");
         var question = new DataQuestion
         {
             Id = NewId.Make(),
@@ -117,7 +117,7 @@ internal sealed class DecideMorning(
             AskedAt = now,
             DueAt = now.AddHours(draft.AnswerHours),
         };
-        await workflow.Commit(question, workflow.BeginCreate(question, "ask", $"问询：{question.Subject}", ct).WithReason(question.Text));
+        await workflow.Commit(question, workflow.BeginCreate(question, "ask", $"向企业核实：{question.Subject}", ct).WithReason(question.Text));
         if (!await officials.HasAccount(outlet.EnterpriseId, ct))
             withoutAccount.Add(outlet.EnterpriseName);
         return null;
@@ -158,7 +158,7 @@ internal sealed class DecideMorning(
     private async Task<Refusal?> ApplyDecision(Reopen request, GatheredMatter matter, SourceOutlet _, CancellationToken ct)
     {
         if (await EndSpells(matter, matter.Normal?.LastDay ?? db.Today, ct) is [])
-            return Refusal.Of("morning-open", "该事项没有定为正常，不需要撤回。");
+            return Refusal.Of("morning-open", "该事项未定为正常，无需撤回。");
         await CommitDecision("finding.reopen", matter, "撤回属正常的结论", request.Reason.Trim(), ct);
         return null;
     }

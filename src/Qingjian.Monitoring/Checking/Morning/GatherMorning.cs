@@ -131,7 +131,7 @@ internal sealed class GatherMorning(MonitoringDb db, Rulebook book, IAnomalyClue
         var clock = BeijingTime.ClockOf(last > db.Now.AddDays(-rule.ScoreDays) ? db.Now : last);
         var scored = ScoreMatters.Of(found.Select(f => UnexplainedPart(f) ?? f.AsHit()), clock, rule)[0];
         var question = questions.Concat(answers.ListOrderQuestions(found)).MaxBy(q => q.AskedAt);
-        var worse = exceeded ? "这个排放口出现了超标" : runningSpell?.Usual.DescribeWorsening(scored, clock, rule);
+        var worse = exceeded ? "该排放口出现了超标" : runningSpell?.Usual.DescribeWorsening(scored, clock, rule);
         return new(scored, found, FindLeading(found, rule))
         {
             Question = question,

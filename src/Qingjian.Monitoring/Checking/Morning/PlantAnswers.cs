@@ -94,7 +94,7 @@ internal sealed class PlantAnswers
         // The anomaly can be said to have stopped only once a whole day has passed after the answer.
         if (laterHitCount > 0 || today > BeijingTime.DayOf(answeredAt).AddDays(1))
             checks.Add(
-                new(laterHitCount == 0 || question.Stated is StatedCause.Process, "答复之后", laterHitCount == 0 ? "没有再出现" : $"仍出现{laterHitCount}次")
+                new(laterHitCount == 0 || question.Stated is StatedCause.Process, "答复之后", laterHitCount == 0 ? "未再出现" : $"仍出现{laterHitCount}次")
             );
         if (question.Stated is not (StatedCause.Stopped or StatedCause.Fault or StatedCause.Maintenance))
             return checks;

@@ -3,13 +3,13 @@ namespace Qingjian.Monitoring.Checking.SelfTests;
 /// <summary>Whether the models would notice that a factor was halved.</summary>
 internal enum Sight
 {
-    [Label("看得出", Tone.Good)]
+    [Label("可识别", Tone.Good)]
     Watched,
 
-    [Label("减半也看不出", Tone.Bad)]
+    [Label("减半也无法识别", Tone.Bad)]
     Blind,
 
-    [Label("数据不够，未测", Tone.Paused)]
+    [Label("数据不足，未测试", Tone.Paused)]
     Untested,
 }
 

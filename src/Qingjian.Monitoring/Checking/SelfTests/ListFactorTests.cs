@@ -46,14 +46,14 @@ internal static class ListFactorTests
         Tabs = new()
         {
             { "blind", "建议手工采样", test => test.Sight == Sight.Blind },
-            { "watched", "看得出", test => test.Sight == Sight.Watched },
+            { "watched", "可识别", test => test.Sight == Sight.Watched },
             { "untested", "未测", test => test.Sight == Sight.Untested },
         },
         ["enterpriseName"] = new("企业", 27),
         ["outletName"] = new("排放口", 18),
         ["factorName"] = new("因子", 14),
         ["sight"] = new("结果", 16),
-        ["smallestFall"] = new("看得出的最小降幅（%）", 22) { EmptyText = "未测出" },
+        ["smallestFall"] = new("可识别的最小降幅（%）", 22) { EmptyText = "未测出" },
         ["advice"] = new("说明", 50),
         ["clueFrom"] = new("线索的阈值", 12),
         ["days"] = new("回放天数", 10),
@@ -85,8 +85,8 @@ internal static class ListFactorTests
     private static string Advise(FactorTest test) =>
         test.Sight switch
         {
-            Sight.Watched => $"数值连续降低{test.SmallestFall}%或者更多，一周内多半会成为线索。",
-            Sight.Blind => "减半也常常发现不了，建议检查时手工采样比对。",
-            _ => $"可用的数据有{test.Days}天，至少要连续生产{SelfTest.MinDays}天。",
-        } + (test.UsualPeak is null ? "" : "平时波动大，线索的阈值已经相应提高。");
+            Sight.Watched => $"数值连续降低{test.SmallestFall}%或更多，一周内大概率会形成线索。",
+            Sight.Blind => "数值减半也往往难以发现，建议检查时手工采样比对。",
+            _ => $"可用的数据有{test.Days}天，至少须连续生产{SelfTest.MinDays}天。",
+        } + (test.UsualPeak is null ? "" : "日常波动较大，线索的阈值已经相应提高。");
 }

@@ -26,7 +26,7 @@ internal sealed class CloseAmounts(MonitoringDb db, MeasureAmounts measure, Touc
         for (var day = changes.Closed.AddDays(1); day <= last; day = day.AddDays(1))
             CollectDays(await measure.MeasureDay(day, only: null, ct));
         foreach (var outletBatch in outlets.Chunk(OutletsAtOnce))
-            await StoreAmounts(outletBatch, changes.Days.Count > 0 ? "补传、更正、标记或者日结" : "日结", ct);
+            await StoreAmounts(outletBatch, changes.Days.Count > 0 ? "补传、更正、标记或日结" : "日结", ct);
         await touched.SaveProgress(Name, changes with { Closed = last > changes.Closed ? last : changes.Closed }, now, ct);
         await RecountFlows(ct);
 

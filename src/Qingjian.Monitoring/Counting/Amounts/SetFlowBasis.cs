@@ -13,7 +13,7 @@ internal static class SetFlowBasis
         string OutletId,
         [FormField("数采仪上报的流量", Hint = "见验收报告或数采仪的设置。")] FlowState State,
         [FormField("起始日期", Optional = true, Hint = "一直如此时无需填写。")] DateOnly? FromOn = null,
-        [FormField("当地平均大气压（Pa）", Optional = true, Min = 50_000, Max = 110_000, Code = "basis-pressure", Hint = "数采仪不上报时用，例如 101325。")]
+        [FormField("当地平均大气压（Pa）", Optional = true, Min = 50_000, Max = 110_000, Code = "basis-pressure", Hint = "数采仪未上报时使用，例如 101325。")]
             decimal? AtmosphericPa = null,
         [FormField("依据", Optional = true, Code = "basis-note", Example = "验收报告、数采仪设置")] string? Note = null
     );
@@ -122,7 +122,7 @@ internal static class SetFlowBasis
         if (outlet.Medium != Medium.Air)
             return Refusal.OfField("basis-medium", "outletId", "只有废气排放口的流量有状态之分。");
         if (!Enum.IsDefined(request.State))
-            return Refusal.OfField("basis-state", "state", "请选择标准状态干基、标准状态湿基或者工况湿基。");
+            return Refusal.OfField("basis-state", "state", "请选择标准状态干基、标准状态湿基或工况湿基。");
         if (request.FromOn < FlowBasis.Earliest || request.FromOn > today.AddDays(366))
             return Refusal.OfField("basis-day", "fromOn", "起始日期应在2017年以后、一年之内。");
         return FormFields.Validate(request);

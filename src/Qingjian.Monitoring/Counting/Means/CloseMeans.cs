@@ -31,7 +31,7 @@ internal sealed class CloseMeans(
         var last = BeijingTime.DayOf(now.AddHours(-CloseHour)).AddDays(-1);
         var changes = await touched.FindTouched(Name, last, ct, includeMinutes: true);
         foreach (var (day, outlets) in changes.Days.OrderBy(each => each.Key))
-            await Count(day, outlets, "补传、更正、标记或者审核", ct);
+            await Count(day, outlets, "补传、更正、标记或审核", ct);
         for (var day = changes.Closed.AddDays(1); day <= last; day = day.AddDays(1))
             await Count(day, only: null, "日结", ct);
         await touched.SaveProgress(Name, changes with { Closed = last > changes.Closed ? last : changes.Closed }, now, ct);

@@ -78,9 +78,9 @@ internal static class ShowMeans
     )
     {
         if (kind.Value is not (PeriodKind.Minute or PeriodKind.Hour or PeriodKind.Day))
-            return Refusal.OfField("mean-kind", "kind", "计算值只有分钟、小时、日三种，请换一个周期。");
+            return Refusal.OfField("mean-kind", "kind", "计算值只有分钟、小时、日三种，请选择其他周期。");
         if (from >= to)
-            return Refusal.OfField("period-reversed", "from", "开始时间应早于结束时间，请调换。");
+            return Refusal.OfField("period-reversed", "from", "开始时间应早于结束时间，请改正。");
         if (await sources.DutiesOf(outlet, BeijingTime.DayOf(to.AddTicks(-1)), ct) is not { } duty)
             return Refusal.NotFound;
         if (book.MeansOn(duty.Outlet.Medium, duty.Day) is not { } rule)

@@ -31,7 +31,7 @@ internal sealed class CloseTransmission(
         var last = LastToClose(now, book);
         var changes = await touched.FindTouched(Name, last, ct);
         foreach (var (day, outlets) in changes.Days.OrderBy(each => each.Key))
-            await StoreCounts(await count.CountDay(day, outlets, changes.First, now: null, ct), $"{day:yyyy-MM-dd}", "补传、更正或者标记后重新统计", ct);
+            await StoreCounts(await count.CountDay(day, outlets, changes.First, now: null, ct), $"{day:yyyy-MM-dd}", "补传、更正或标记后重新统计", ct);
         await recounts.ProcessDue(RecountSubject.Rates, days => RecountAfterOutage(days, changes.First, ct), ct);
         var closed = changes.Closed;
         for (var day = closed.AddDays(1); day <= last; day = day.AddDays(1))

@@ -14,7 +14,7 @@ internal sealed class ExplainGaps(MonitoringDb db, GatherHours gather, IReadings
     /// <summary>The outage for which an hour was left out; null when it was withdrawn and the day is not yet counted again.</summary>
     public async Task<GapCause?> ExplainExcusedHour(DateTime hour, CancellationToken ct) =>
         (await outages.LoadExcusedHours(ct)).Ours.FindOutageOfHour(BeijingTime.InstantOf(hour)) is { } outage
-            ? new("outage", $"平台中断：{outage.FormatTimes()}（{outage.Note ?? outage.Cause.InChinese()}）。不是企业的原因，补传后照常计入")
+            ? new("outage", $"平台中断：{outage.FormatTimes()}（{outage.Note ?? outage.Cause.InChinese()}）。非企业原因，补传后照常计入")
             : null;
 
     /// <summary>Why an outlet has no hour values from a moment on.</summary>
@@ -78,7 +78,7 @@ internal sealed class ExplainGaps(MonitoringDb db, GatherHours gather, IReadings
         return silentAround && ExcusedHours.Margin(book, DateOnly.FromDateTime(from)) > TimeSpan.Zero
             ? cause with
             {
-                Text = $"{cause.Text}。其间虽有平台中断，但中断前后也没有按时收到该排放口的小时数据，所以不剔除",
+                Text = $"{cause.Text}。其间虽有平台中断，但中断前后也未按时收到该排放口的小时数据，因此不予剔除",
             }
             : cause;
     }

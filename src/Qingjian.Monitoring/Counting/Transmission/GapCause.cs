@@ -29,16 +29,16 @@ internal sealed record GapCause(string Code, string Text)
                 "refused",
                 string.Create(CultureInfo.InvariantCulture, $"期间有{evidence.Refused}条报文未通过校验，进入隔离区（{evidence.RefusedFor}）")
             ),
-            { OutageSince: { } since } => new("outage", $"平台中断：自{since:M月d日HH:mm}起平台收不到报文，不是企业的原因，恢复后可以补传"),
-            { SilentSince: { } since } => new("line-silent", $"链路中断：自{since:M月d日HH:mm}起没有收到任何报文"),
+            { OutageSince: { } since } => new("outage", $"平台中断：自{since:M月d日HH:mm}起平台无法接收报文，非企业原因，恢复后可以补传"),
+            { SilentSince: { } since } => new("line-silent", $"链路中断：自{since:M月d日HH:mm}起未收到任何报文"),
             { Minutes: > 0 } => new(
                 "hours-not-sent",
-                string.Create(CultureInfo.InvariantCulture, $"链路正常，分钟数据已收到{evidence.Minutes}组，数采仪没有上报小时数据")
+                string.Create(CultureInfo.InvariantCulture, $"链路正常，分钟数据已收到{evidence.Minutes}组，数采仪未上报小时数据")
             ),
             { Moments: > 0 } => new(
                 "hours-not-sent",
-                string.Create(CultureInfo.InvariantCulture, $"链路正常，实时数据已收到{evidence.Moments}组，数采仪没有上报分钟和小时数据")
+                string.Create(CultureInfo.InvariantCulture, $"链路正常，实时数据已收到{evidence.Moments}组，数采仪未上报分钟和小时数据")
             ),
-            _ => new("not-sent", "数采仪没有上报，期间没有收到任何数据"),
+            _ => new("not-sent", "数采仪未上报，期间未收到任何数据"),
         };
 }

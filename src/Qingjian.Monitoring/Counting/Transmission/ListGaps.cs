@@ -117,7 +117,7 @@ internal static class ListGaps
             {
                 var outlet = outlets.GetValueOrDefault(gap.OutletId);
                 var cause = gap.TooLate
-                    ? new GapCause("too-late", "数据在补传时限之后才到，不计入补全")
+                    ? new GapCause("too-late", "数据在补传时限之后到达，不计入补全")
                     : await explain.FindCause(gap.OutletId, gap.From, gap.Hours, ct);
                 items.Add(
                     new(

@@ -146,7 +146,7 @@ internal static class ListRates
                 to,
                 states.TryGetValue(CloseTransmission.ClosedDayKey, out var last) ? last : null,
                 states.TryGetValue(CloseTransmission.FirstDayKey, out var since) ? since : null,
-                rule?.Rule.Document ?? "没有载入传输有效率规则",
+                rule?.Rule.Document ?? "未载入传输有效率规则",
                 rule?.Rule.Clause ?? "",
                 rule?.Rule.Trust.Word() ?? "",
                 rule?.Window.Days ?? 0,

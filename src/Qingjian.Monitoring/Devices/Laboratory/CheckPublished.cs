@@ -11,13 +11,13 @@ internal static class CheckPublished
     internal sealed record Request(
         int Year,
         long Version,
-        [FormField("公开的平台或者网址", MaxLength = 200, Example = "例如：全国排污许可证管理信息平台")] string Address,
+        [FormField("公开的平台或网址", MaxLength = 200, Example = "例如：全国排污许可证管理信息平台")] string Address,
         [FormField("核对日期", NotFuture = true)] DateOnly CheckedOn,
         [FormField(
             "公开的结果",
             Optional = true,
             MaxLength = MaxLinesLength,
-            Hint = "每行一个：排放口编号、项目、采样日期、数值，可从网页或者表格复制；什么都没有公开的不填"
+            Hint = "每行一个：排放口编号、项目、采样日期、数值，可从网页或表格复制；未公开任何结果时无需填写"
         )]
             string? Lines = null
     );
@@ -59,7 +59,7 @@ internal static class CheckPublished
         (check.Address, check.CheckedOn, check.CheckedBy, check.Lines) = (request.Address.Trim(), request.CheckedOn, db.Caller.Name, lines);
         var title = $"核对{firm.Name}{request.Year}年自行监测的公开情况：公开{lines.Count}项";
         await db.Commit(
-            new AuditRecord("self-monitoring.check", "source", id, title) { Reason = removedLines.Length == 0 ? null : $"更正或者去掉：{removedLines}" },
+            new AuditRecord("self-monitoring.check", "source", id, title) { Reason = removedLines.Length == 0 ? null : $"更正或去掉：{removedLines}" },
             ct
         );
         return null;
@@ -69,16 +69,16 @@ internal static class CheckPublished
     {
         var cells = lineText.Split(['\t', ' ', '　', '，', '\r'], StringSplitOptions.RemoveEmptyEntries);
         if (cells.Length < 4)
-            return Refusal.Of("published-line", "要有排放口编号、项目、采样日期和数值，例如“DW001 总磷 2026-03-05 0.32”。");
+            return Refusal.Of("published-line", "须包含排放口编号、项目、采样日期和数值，例如“DW001 总磷 2026-03-05 0.32”。");
         if (outlets.FirstOrDefault(each => UserInput.NameKey(each.Code) == UserInput.NameKey(cells[0]) || each.Name == cells[0]) is not { } outlet)
-            return Refusal.Of("published-line", $"这家企业没有排放口“{cells[0]}”，请核对。");
+            return Refusal.Of("published-line", $"该企业没有排放口“{cells[0]}”，请核对。");
         if (!words.Code(cells[1], outlet.Medium).Try(out var code, out var why))
             return why;
         if (!UserInput.ReadDay(cells[2]).Try(out var day, out _) || day.Year != request.Year || day > request.CheckedOn)
             return Refusal.Of("published-line", $"采样日期“{cells[2]}”应在{request.Year}年内，并且不晚于核对日期。");
         var value = string.Join(' ', cells[3..]);
         if (!UserInput.ReadMeasuredValue(value).Try(out _, out _))
-            return Refusal.Of("published-line", $"数值“{value}”读不懂，请写成12.5、0.06L或者未检出。");
+            return Refusal.Of("published-line", $"数值“{value}”无法识别，请填写为12.5、0.06L或未检出。");
         return new PublishedValue(outlet.Code, code, cells[1], day, value);
     }
 }

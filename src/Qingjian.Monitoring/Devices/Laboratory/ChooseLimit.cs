@@ -16,8 +16,8 @@ internal sealed class ChooseLimit(MonitoringDb db, OfferStandards offer, IOutlet
         [FormField("排放口", Optional = true)] string? OutletId = null,
         [FormField("执行标准", Optional = true)] string? StandardNo = null,
         [FormField("类别", Optional = true)] string? Category = null,
-        [FormField("限值", Optional = true, MaxLength = 30, Example = "例如：0.5或者6-9")] string? Limit = null,
-        [FormField("依据", Optional = true, MaxLength = 100, Example = "排污许可证编号，或者标准、文件的名称和条款")] string? Reference = null,
+        [FormField("限值", Optional = true, MaxLength = 30, Example = "例如：0.5或6-9")] string? Limit = null,
+        [FormField("依据", Optional = true, MaxLength = 100, Example = "排污许可证编号，或标准、文件的名称和条款")] string? Reference = null,
         [FormField("依据是排污许可证", Optional = true)] bool FromPermit = false
     );
 
@@ -31,11 +31,11 @@ internal sealed class ChooseLimit(MonitoringDb db, OfferStandards offer, IOutlet
             return Refusal.NotFound;
         var replaced = result.OutletId.Length > 0 ? result.Verdict?.Limit : null;
         if (replaced is not null && !db.Caller.May(Permission.DispatchTasks) && !db.Caller.May(Permission.EditSources))
-            return Refusal.Of("limit-registered", "这个排放口已经登记了限值。登记有误的，请执法机构负责人在这里“改选执行标准”，结果会自动重新判定。");
+            return Refusal.Of("limit-registered", "该排放口已经登记了限值。如登记有误，请执法机构负责人在此处“改选执行标准”，结果会自动重新判定。");
         var choices = await offer.List(result, ct);
         var outlet = choices.Outlets.FirstOrDefault(each => each.Id == request.OutletId);
         if (outlet is null && UserInput.Optional(request.OutletId) is { } asked && asked != result.OutletId)
-            return Refusal.OfField("limit-outlet", "outletId", "请选择这家企业同一介质、仍在使用的排放口。");
+            return Refusal.OfField("limit-outlet", "outletId", "请选择该企业同一介质、仍在使用的排放口。");
         if (outlet?.Limit is not null)
             return await SaveToPoint(result, $"的排放口是{outlet.Name}", each => (each.OutletId, each.OutletName) = (outlet.Id, outlet.Name), ct);
         if (!ReadChoice(result, request, choices).Try(out var chosen, out var why))
@@ -77,12 +77,12 @@ internal sealed class ChooseLimit(MonitoringDb db, OfferStandards offer, IOutlet
         if (UserInput.Optional(request.Limit) is not { } typed || result.Medium == MeasuredMedium.Noise)
             return choices.Standards.Any(each => (each.StandardNo, each.Category) == (request.StandardNo, request.Category))
                 ? new ChosenLimit(request.StandardNo, request.Category, Limit: null, Reference: null, FromPermit: false)
-                : Refusal.OfField("limit-standard", "standardNo", $"请选择一项对{result.FactorName}规定了限值的标准，或者填写限值和依据。");
+                : Refusal.OfField("limit-standard", "standardNo", $"请选择一项对{result.FactorName}规定了限值的标准，或填写限值和依据。");
         if (!UserInput.ReadBounds(typed).Try(out var bounds, out _) || bounds is not { Upper: > 0, Unit: "" } || ResultFactors.CheckLimit(bounds) is not null)
-            return Refusal.OfField("limit-figure", "limit", "限值应当是大于0的数，或者6-9这样的范围；单位与结果相同，不必填写。");
+            return Refusal.OfField("limit-figure", "limit", "限值应当是大于0的数，或6-9这样的范围；单位与结果相同，不必填写。");
         return UserInput.Line(request.Reference) is { Length: > 0 } reference
             ? new ChosenLimit(StandardNo: null, Category: null, bounds.FormatFigures(), reference, request.FromPermit)
-            : Refusal.OfField("limit-reference", "reference", "请填写限值的依据，如排污许可证编号，或者标准的编号和表号。");
+            : Refusal.OfField("limit-reference", "reference", "请填写限值的依据，如排污许可证编号，或标准的编号和表号。");
     }
 
     private static OwnLimit ToOwnLimit(ManualResult result, ChosenLimit chosen, DateOnly from)

@@ -69,30 +69,30 @@ internal sealed class ImportResults(
         var headings = new ResultHeadings(factors.FindListedCode);
         return
         [
-            new(Owners.EnterpriseTitle, "已登记企业的统一社会信用代码或者全称。", Required: !IsEnterprise, Width: 32)
+            new(Owners.EnterpriseTitle, "已登记企业的统一社会信用代码或全称。", Required: !IsEnterprise, Width: 32)
             {
                 Also = [.. Owners.EnterpriseHeadings, "企业"],
             },
-            new(Owners.OutletTitle, "已登记的排放口，编号或者名称。", Required: true, Example: "DW001", Width: 16) { Also = Owners.OutletHeadings },
+            new(Owners.OutletTitle, "已登记的排放口，编号或名称。", Required: true, Example: "DW001", Width: 16) { Also = Owners.OutletHeadings },
             new(
                 Purpose,
-                IsEnterprise ? "只能是自行监测，可以不填。" : "监督性监测、执法监测或者自行监测；不填为监督性监测。",
+                IsEnterprise ? "只能是自行监测，可以不填。" : "监督性监测、执法监测或自行监测；不填默认为监督性监测。",
                 Choices: Cells.Words(Purposes),
                 Width: 12
             )
             {
                 Also = ["监测性质", "类型", "监测类别"],
             },
-            new(Sampled, "采样的日期，知道时刻的一并填写，好与该小时的自动监测数据比对。", Required: true, Example: "2026-03-01 10:00", Width: 18)
+            new(Sampled, "采样的日期，如有具体时刻请一并填写，以便与该小时的自动监测数据比对。", Required: true, Example: "2026-03-01 10:00", Width: 18)
             {
                 Also = ["监测日期", "监测时间", "采样日期", "日期"],
             },
-            new(TimeOfDay, "日期和时刻分成两列的表才用，一列对应采样时间，另一列对应这里。", Width: 10) { Also = ["时刻", "采样日期", "监测日期", "日期"] },
-            new(Factor, "监测项目的名称或者HJ 212编码；因子表里没有的，须填写单位。", Required: true, Example: "化学需氧量", Width: 16)
+            new(TimeOfDay, "日期和时刻分成两列的表使用，一列对应采样时间，另一列对应此处。", Width: 10) { Also = ["时刻", "采样日期", "监测日期", "日期"] },
+            new(Factor, "监测项目的名称或HJ 212编码；因子表中没有的，须填写单位。", Required: true, Example: "化学需氧量", Width: 16)
             {
                 Also = ["因子", "污染物", "污染物名称", "监测因子", "项目", "项目名称", "检测项目", "检测因子", "分析项目", "监测项目名称"],
             },
-            new(Result, "检测报告上的实测值；低于检出限的写成0.06L、<0.06或者ND，高于测量范围的写成>700。", Required: true, Example: "32.5", Width: 12)
+            new(Result, "检测报告上的实测值；低于检出限的写成0.06L、<0.06或ND，高于测量范围的写成>700。", Required: true, Example: "32.5", Width: 12)
             {
                 Also =
                 [
@@ -115,14 +115,14 @@ internal sealed class ImportResults(
                 Measured = true,
                 Series = new(headings.BuildReader("", "实测", "排放")) { Leads = true, Subject = Factor },
             },
-            new(Unit, "不填按该排放口因子的单位。", Example: "mg/L", Width: 10) { Also = ["计量单位", "浓度单位", "排放单位"] },
-            new(Limit, "报告所列的限值，如50、6-9。只用来核对，判定按排放口登记的限值。", Example: "50", Width: 12)
+            new(Unit, "不填时按该排放口因子的单位。", Example: "mg/L", Width: 10) { Also = ["计量单位", "浓度单位", "排放单位"] },
+            new(Limit, "报告所列的限值，如50、6-9。仅用于核对，判定按排放口登记的限值。", Example: "50", Width: 12)
             {
                 Also = ["限值", "执行限值", "标准值", "排放限值", "评价标准限值"],
                 Measured = true,
                 Series = new(headings.BuildReader("限值", "标准值")),
             },
-            new(Conclusion, "报告的结论：达标或者超标。只用来核对。", Choices: ["达标", "超标"], Width: 10)
+            new(Conclusion, "报告的结论：达标或超标。仅用于核对。", Choices: ["达标", "超标"], Width: 10)
             {
                 Also = ["达标情况", "评价结果", "是否超标", "结论", "评价", "评价结论", "检测结论", "监测结论"],
                 Series = new(headings.BuildReader("是否达标", "达标情况", "评价")),
@@ -133,16 +133,16 @@ internal sealed class ImportResults(
                 Offers = await bodies.ListOfferedNames(ct),
             },
             new(Report, "检测报告的编号。", Width: 20) { Also = ["报告号", "检测报告编号"] },
-            new(Converted, "按基准氧含量等折算后的浓度，单位与监测结果相同；填了的，按它与限值比较。", Width: 12)
+            new(Converted, "按基准氧含量等折算后的浓度，单位与监测结果相同；填写后按该值与限值比较。", Width: 12)
             {
                 // Beside 实测浓度, a report calls the converted value 排放浓度.
                 Also = ["折算值", "折算结果", "折算后浓度", "折算排放浓度", "基准氧含量排放浓度", "基准含氧量排放浓度", "基准排放浓度", "排放浓度"],
                 Measured = true,
                 Series = new(headings.BuildReader("折算", "排放")) { IsOfOneValue = true },
             },
-            new(Mode, "瞬时样、小时均值或者日均值；不填为瞬时样。", Choices: ["瞬时样", "小时均值", "日均值"], Width: 12),
-            new(Method, "分析方法或者它的标准号。", Width: 20) { Also = ["检测方法", "监测方法"] },
-            new(Sample, "同一天采了几个样品又没有时刻的才填，如第一次、第二次。", Width: 10)
+            new(Mode, "瞬时样、小时均值或日均值；不填默认为瞬时样。", Choices: ["瞬时样", "小时均值", "日均值"], Width: 12),
+            new(Method, "分析方法或其标准号。", Width: 20) { Also = ["检测方法", "监测方法"] },
+            new(Sample, "同一天采集多个样品且未记录时刻时填写，如第一次、第二次。", Width: 10)
             {
                 Also = ["频次", "采样频次", "监测频次", "检测频次", "采样次数", "次数", "样品编号"],
             },
@@ -203,7 +203,7 @@ internal sealed class ImportResults(
             if (!placeBySample.TryAdd(sample, row.DescribePlace()))
                 cells.AddFault(Factor, $"与{placeBySample[sample]}是同一个样品的同一个项目。");
             if (before is not null && !changes)
-                cells.AddFault(Factor, $"这个结果已经登记（{before.ValueText} {before.Unit}）；要按文件更改，请勾选“更改已登记的内容”。");
+                cells.AddFault(Factor, $"该结果已经登记（{before.ValueText} {before.Unit}）；如需按文件更改，请勾选“更改已登记的内容”。");
             if (cells.IsGood)
                 preview.Add(newResult, before);
             var noteColumn = titles.IndexOf(cells.Text(Limit).Length > 0 ? Limit : Conclusion);
@@ -228,7 +228,7 @@ internal sealed class ImportResults(
             cells.AddFault(Sampled, $"请填写{Sampled}。");
         var at = cells.Moment(Sampled, TimeOfDay);
         if (at > BeijingTime.ClockOf(db.Now))
-            cells.AddFault(Sampled, "采样时间不能晚于现在。");
+            cells.AddFault(Sampled, "采样时间不能晚于当前时间。");
         if (barredBodies.CheckBarred(cells.Text(Laboratory), at is { } taken ? DateOnly.FromDateTime(taken) : null) is { } refused)
             cells.AddFault(Laboratory, refused);
         return at;
@@ -253,7 +253,7 @@ internal sealed class ImportResults(
         if (isSummary)
             cells.MarkKnown(Sample, "已有各次样品的结果，均值和范围不另行保存。");
         else
-            cells.AddFault(Sample, "同一时间的这个项目已有结果，但一个写了样品，一个没有写。请核对是否重复；不是的，请填写样品或者采样时刻。");
+            cells.AddFault(Sample, "同一时间的该项目已有结果，但仅其中一条填写了样品。请核对是否重复；如不重复，请填写样品或采样时刻。");
         return null;
     }
 
@@ -265,11 +265,11 @@ internal sealed class ImportResults(
             return factor;
         else if (cells.Text(Limit).Length > 0)
         {
-            cells.Note(Factor, $"因子表里没有“{factor.Name}”，按这个名称保存。");
+            cells.Note(Factor, $"因子表中没有“{factor.Name}”，按该名称保存。");
             return factor;
         }
         else if (cells.Text(Unit).Length == 0 && cells.Reading(Result) is not { Unit.Length: > 0 })
-            cells.AddFault(Factor, $"因子表里没有“{factor.Name}”。名称写错的请改正；确是表外项目的，请填写单位。");
+            cells.AddFault(Factor, $"因子表中没有“{factor.Name}”。如名称有误，请改正；如确为表外项目，请填写单位。");
         else if (AskWhetherToKeep(cells))
             return factor;
         return null;

@@ -38,7 +38,7 @@ internal sealed class PreviewVerdicts(JudgeResults judge)
         (before, after) switch
         {
             (null, MeasurementOutcome.Exceeded) => "按登记的限值是超标",
-            (null, MeasurementOutcome.NoLimit) => "排放口没有登记这个项目的限值，暂不判定",
+            (null, MeasurementOutcome.NoLimit) => "排放口未登记该项目的限值，暂不判定",
             (not MeasurementOutcome.Exceeded, MeasurementOutcome.Exceeded) => "改为超标",
             (MeasurementOutcome.Exceeded, not MeasurementOutcome.Exceeded) => "不再是超标",
             _ => null,

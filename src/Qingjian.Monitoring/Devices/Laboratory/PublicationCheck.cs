@@ -30,7 +30,7 @@ internal enum MonitoringGap
     [Label("公开值不符", Tone.Bad)]
     Differs,
 
-    [Label("公开了却没有监测结果", Tone.Bad)]
+    [Label("已公开但无监测结果", Tone.Bad)]
     Unfounded,
 
     [Label("已监测未公开", Tone.Orange)]

@@ -39,7 +39,7 @@ internal sealed class ReadReport(MonitoringDb db, ISources sources, ResultFactor
                     continue;
                 result.Ordinal = ordinal;
                 if (results.Exists(other => IsSame(other, result)))
-                    faults.Add($"{field}.factor", $"这个样品的{result.FactorName}已经填写过了，请删去重复的一行。");
+                    faults.Add($"{field}.factor", $"该样品的{result.FactorName}已经填写，请删去重复的一行。");
                 else
                     results.Add(result);
             }
@@ -81,7 +81,7 @@ internal sealed class ReadReport(MonitoringDb db, ISources sources, ResultFactor
             faults.Add("factor", unknown.Message);
         var value = ReadValue(row.Value, factor?.Code, "value", faults);
         if (UserInput.Optional(row.Value) is null)
-            faults.Add("value", "请填写监测结果；低于检出限的写成0.06L或者ND。");
+            faults.Add("value", "请填写监测结果；低于检出限的写成0.06L或ND。");
         var converted = isNoise ? null : ReadValue(row.Converted, factor?.Code, "converted", faults);
         var limit = ReadLimit(row.ReportedLimit, "reportedLimit", faults);
         var unit = factor?.Unit;
@@ -159,7 +159,7 @@ internal sealed class ReadReport(MonitoringDb db, ISources sources, ResultFactor
         if (UserInput.Optional(typed) is not { } text)
             return null;
         if (!UserInput.ReadMeasuredValue(text).Try(out var value, out var why))
-            faults.Add(field, $"{why.Message}低于检出限的写成0.06L或者ND。");
+            faults.Add(field, $"{why.Message}低于检出限的写成0.06L或ND。");
         else if (ResultFactors.CheckValue(value, factor) is { } fault)
             faults.Add(field, fault);
         return value;

@@ -59,9 +59,9 @@ internal sealed class ResultFactors(MonitoringDb db, Rulebook book, FactorWords 
     public static string? CheckValue(MeasuredValue value, string? factor) =>
         value switch
         {
-            { Value: null, Bound: Bound.Above } => "没有写明测量范围的上限，请写成>700的样子。",
-            { Value: < 0 } => "监测结果不能为负数；没有结果的请删去这一行。",
-            { Value: > MaxValue } => "监测结果太大，请核对。",
+            { Value: null, Bound: Bound.Above } => "未注明测量范围的上限，请按>700的格式填写。",
+            { Value: < 0 } => "监测结果不能为负数；如无结果，请删去该行。",
+            { Value: > MaxValue } => "监测结果过大，请核对。",
             { Value: > 14 } when factor == "w01001" => "pH应在0到14之间，请核对。",
             _ => null,
         };
@@ -69,7 +69,7 @@ internal sealed class ResultFactors(MonitoringDb db, Rulebook book, FactorWords 
     /// <summary>Says why a report's limit cannot be one; null if it can.</summary>
     public static string? CheckLimit(Bounds limit) =>
         limit is { Upper: > MaxValue or < 0 } or { Lower: > MaxValue or < 0 } || limit.Lower > limit.Upper
-            ? "限值应当是不小于0的数，或者6-9这样从小到大的范围，请核对。"
+            ? "限值应当是不小于0的数，或6-9这样从小到大的范围，请核对。"
             : null;
 
     /// <summary>Reads the unit of a result. An empty text gives <paramref name="expected"/>; a factor that has none needs a unit.</summary>
@@ -78,7 +78,7 @@ internal sealed class ResultFactors(MonitoringDb db, Rulebook book, FactorWords 
         if (UserInput.Optional(typed) is null)
             return expected is not null
                 ? expected
-                : Refusal.OfField("factor-unknown", "code", $"因子表里没有“{factorName}”。名称写错的请改正；确是表外项目的，请填写单位。");
+                : Refusal.OfField("factor-unknown", "code", $"因子表中没有“{factorName}”。如名称有误，请改正；如确为表外项目，请填写单位。");
         var unit = UnitText.Normalise(typed);
         if (unit.Length > MaxUnitLength)
             return Refusal.OfField("result-unit", "unit", $"单位最多{MaxUnitLength}个字。");

@@ -23,7 +23,7 @@ internal static class ResultText
         [
             opening,
             DescribeCompared(result, verdict, limit),
-            limit.Lower is null ? $"{(exceeded ? "超过" : "没有超过")}{cited}" : $"{(exceeded ? "不在" : "在")}{cited}之内",
+            limit.Lower is null ? $"{(exceeded ? "超过" : "未超过")}{cited}" : $"{(exceeded ? "不在" : "在")}{cited}之内",
             verdict.Multiple is { } multiple ? (multiple == 0 ? "超标不足0.001倍" : $"超标{FormatNumber(multiple)}倍{(result.Above ? "以上" : "")}")
             : exceeded && result.Noise is not null ? $"超标{FormatNumber(verdict.Compared!.Value - limit.Upper)} dB"
             : null,
@@ -62,7 +62,7 @@ internal static class ResultText
             result.Method,
             result.Laboratory,
             result.ReportNo,
-            result.Verdict ?? new(MeasurementOutcome.Undecided, "这个结果还没有判定。"),
+            result.Verdict ?? new(MeasurementOutcome.Undecided, "该结果尚未判定。"),
             Describe(result),
             result.Earlier ?? []
         );

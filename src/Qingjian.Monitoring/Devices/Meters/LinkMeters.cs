@@ -19,7 +19,7 @@ internal sealed class LinkMeters(MonitoringDb db, ISources sources, LiveSignals 
     public async Task<Outcome<string>> Create(LinkageForm form, CancellationToken ct)
     {
         if (await sources.FindEnterprise(form.EnterpriseId, ct) is not { } enterprise)
-            return Refusal.OfField("enterprise-unknown", "enterpriseId", "没有找到这家企业，请从列表中选择。");
+            return Refusal.OfField("enterprise-unknown", "enterpriseId", "未找到该企业，请从列表中选择。");
         if (MeterForms.Validate(form, await LoadMeters(db, enterprise.Id, ct)) is { } fault)
             return fault;
         var linkage = new MeterLinkage
@@ -75,7 +75,7 @@ internal sealed class LinkMeters(MonitoringDb db, ISources sources, LiveSignals 
             return Refusal.NotFound;
         db.ExpectVersion(linkage, request.Version);
         if (string.IsNullOrWhiteSpace(request.Reason))
-            return Refusal.OfField("reason-missing", "reason", "请写明停用的原因。");
+            return Refusal.OfField("reason-missing", "reason", "请填写停用的原因。");
         linkage.RetiredAt = db.Now;
         await db.Commit(
             new AuditRecord("linkage.retire", "linkage", id, $"停用联动关系：{linkage.EnterpriseName} {linkage.Name}") { Reason = request.Reason.Trim() },

@@ -44,24 +44,24 @@ internal static partial class MeterForms
     public static Refusal? Validate(MeterForm form, Station? logger, IReadOnlyCollection<MeterPoint> others)
     {
         if (!Enum.IsDefined(form.Kind))
-            return Refusal.OfField("meter-kind", "kind", "请选择生产设施、治理设施或者总用电。");
+            return Refusal.OfField("meter-kind", "kind", "请选择生产设施、治理设施或总用电。");
         if (FormFields.Validate(form) is { } invalid)
             return invalid;
         if (form.OffShare is < 0 or > 1 || form.IdleShare is < 0 or > 1 || form.OffShare > form.IdleShare)
             return Refusal.OfField("meter-shares", "idleShare", "停机、待机阈值是额定功率的比例（0至1），停机阈值不能高于待机阈值。");
         if (logger is null || logger.EnterpriseId != form.EnterpriseId)
-            return Refusal.OfField("meter-logger", "mn", "该企业没有登记这个MN的数采仪，请先在“一源一档”里登记用电数采仪。");
+            return Refusal.OfField("meter-logger", "mn", "该企业未登记该MN的数采仪，请先在“一源一档”中登记用电数采仪。");
         if (!FacilityCode().IsMatch(form.Code))
             return Refusal.OfField("meter-code", "code", "设施编码以字母d开头，后接字母或数字，例如d10001。");
         if (others.FirstOrDefault(other => string.Equals(other.Mn, form.Mn, StringComparison.OrdinalIgnoreCase) && other.Code == form.Code) is { } twin)
-            return Refusal.OfField("meter-twice", "code", $"这台数采仪的{form.Code}已登记为“{twin.Name}”，一个编码只能对应一台设备。");
+            return Refusal.OfField("meter-twice", "code", $"该数采仪的{form.Code}已登记为“{twin.Name}”，一个编码只能对应一台设备。");
         return null;
     }
 
     public static Refusal? Validate(LinkageForm form, IReadOnlyCollection<MeterPoint> meters)
     {
         if (!Enum.IsDefined(form.Relation))
-            return Refusal.OfField("linkage-relation", "relation", "请选择全部治理设施运行或者任一台运行。");
+            return Refusal.OfField("linkage-relation", "relation", "请选择全部治理设施运行或任一台运行。");
         if (FormFields.Validate(form) is { } invalid)
             return invalid;
         if (!AreMetersOfKind(form.Production, MeterKind.Production))

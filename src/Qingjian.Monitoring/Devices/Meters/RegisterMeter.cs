@@ -21,7 +21,7 @@ internal sealed class RegisterMeter(MonitoringDb db, ISources sources, IStations
     public async Task<Outcome<string>> Create(MeterForm form, CancellationToken ct)
     {
         if (await sources.FindEnterprise(form.EnterpriseId, ct) is not { } enterprise)
-            return Refusal.OfField("enterprise-unknown", "enterpriseId", "没有找到这家企业，请从列表中选择。");
+            return Refusal.OfField("enterprise-unknown", "enterpriseId", "未找到该企业，请从列表中选择。");
         var others = await db.Set<MeterPoint>().Where(meter => meter.EnterpriseId == form.EnterpriseId && meter.RetiredAt == null).ToListAsync(ct);
         if (MeterForms.Validate(form, stations.Find(form.Mn), others) is { } fault)
             return fault;
@@ -84,7 +84,7 @@ internal sealed class RegisterMeter(MonitoringDb db, ISources sources, IStations
     private static async Task<Refusal?> ValidateOutlet(string? outlet, string enterprise, ISources sources, CancellationToken ct) =>
         outlet is null || (await sources.OutletsOf(enterprise, ct)).Any(each => each.Id == outlet)
             ? null
-            : Refusal.OfField("meter-outlet", "outletId", "该企业没有这个排放口，请从列表中选择。");
+            : Refusal.OfField("meter-outlet", "outletId", "该企业没有该排放口，请从列表中选择。");
 
     [Signals("meters")]
     private static async Task<Refusal?> Retire(string id, RetireRequest request, MonitoringDb db, CancellationToken ct)
@@ -93,16 +93,14 @@ internal sealed class RegisterMeter(MonitoringDb db, ISources sources, IStations
             return Refusal.NotFound;
         db.ExpectVersion(meter, request.Version);
         if (string.IsNullOrWhiteSpace(request.Reason))
-            return Refusal.OfField("reason-missing", "reason", "请写明停用的原因，例如设备已拆除。");
+            return Refusal.OfField("reason-missing", "reason", "请填写停用的原因，例如设备已拆除。");
         if (
             (await db.Set<MeterLinkage>().AsNoTracking().Where(each => each.EnterpriseId == meter.EnterpriseId && each.RetiredAt == null).ToListAsync(ct)).Find(
                 each => each.Production.Contains(id) || each.Treatment.Contains(id)
             ) is
             { } linkage
         )
-            return Refusal
-                .Of("meter-linked", $"联动关系“{linkage.Name}”还在用这台设备，请先修改或者停用该联动关系。")
-                .WithStatus(StatusCodes.Status409Conflict);
+            return Refusal.Of("meter-linked", $"联动关系“{linkage.Name}”仍在使用该设备，请先修改或停用该联动关系。").WithStatus(StatusCodes.Status409Conflict);
         meter.RetiredAt = db.Now;
         await db.Commit(
             new AuditRecord("meter.retire", "meter", id, $"停用用电监控点：{meter.EnterpriseName} {meter.Name}") { Reason = request.Reason.Trim() },

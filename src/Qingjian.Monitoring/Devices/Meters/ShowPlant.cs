@@ -63,7 +63,7 @@ internal static class ShowPlant
         var from = day is { } asked ? BeijingTime.StartOf(asked) : now.AddDays(-1);
         var until = day is null || from.AddDays(1) > now ? now : from.AddDays(1);
         if (from >= now)
-            return Refusal.OfField("day-ahead", "day", "这一天还没有到，请选择今天或者以前的日期。");
+            return Refusal.OfField("day-ahead", "day", "所选日期尚未到来，请选择今天或以前的日期。");
         var shownDay = BeijingTime.DayOf(until.AddTicks(-1));
         if (book.ElectricityOn(shownDay) is not { } rule)
             return Refusal.Of("no-rule-on-day", $"{shownDay:yyyy-MM-dd}没有施行中的用电监控设置，请另选日期。");

@@ -8,7 +8,7 @@ internal sealed class Custody(FileStore files)
     {
         List<string> photos = [.. (request.FileIds ?? []).Distinct()];
         if ((await files.Find(photos, work.Cancellation)).Count != photos.Count)
-            return Refusal.OfField("file-unknown", "fileIds", "有附件不存在，请重新上传。");
+            return Refusal.OfField("file-unknown", "fileIds", "部分附件不存在，请重新上传。");
         var step = new CustodyStep(
             work.Now,
             $"{work.Caller.Name}（{work.Caller.PostTitle}）",

@@ -6,7 +6,7 @@ internal sealed class DiscardSample(Custody custody) : EntityAction<Sample, Samp
     public override async Task<Refusal?> Execute(Sample entity, SampleStateMachine.Request request, UnitOfWork work)
     {
         if (UserInput.Optional(request.Note) is null)
-            return Refusal.OfField("reason-missing", "note", "请写明弃样的原因。");
+            return Refusal.OfField("reason-missing", "note", "请填写弃样的原因。");
         return await custody.AddStep(entity, request, work);
     }
 }

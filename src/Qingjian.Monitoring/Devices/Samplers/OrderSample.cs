@@ -26,7 +26,7 @@ internal static class OrderSample
         if (await db.Set<Sampler>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } sampler)
             return Refusal.NotFound;
         if (string.IsNullOrWhiteSpace(request.Reason))
-            return Refusal.OfField("reason-missing", "reason", "请写明留样的原因。");
+            return Refusal.OfField("reason-missing", "reason", "请填写留样的原因。");
         if (await guard.CheckCanSample(sampler, ct) is { } refusal)
             return refusal.WithStatus(StatusCodes.Status409Conflict);
         var task = new SampleTask

@@ -38,7 +38,7 @@ internal sealed class RecordBottle(MonitoringDb db, GatewayDb gateway, Workflow<
             // An impossible bottle number does not complete the order.
             var task = order is not null && HasBottle(sampler, upload.VaseNo) ? order : db.Add(BuildUnorderedTask(sampler, upload)).Entity;
             if (order is null && samplers.Count > 1)
-                await Reject(task, sampler, upload.VaseNo, $"数采仪上报了{upload.VaseNo}号瓶，但它接有多台采样器，分不清是哪一台，请到现场核对。", ct);
+                await Reject(task, sampler, upload.VaseNo, $"数采仪上报了{upload.VaseNo}号瓶，但其接有多台采样器，无法确定具体采样器，请到现场核对。", ct);
             else
                 await CreateSample(task, sampler, rule, upload.VaseNo, upload.SampledAt, ct);
         }

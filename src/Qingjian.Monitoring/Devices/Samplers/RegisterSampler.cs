@@ -31,9 +31,9 @@ internal sealed class RegisterSampler(MonitoringDb db, ISources sources, IStatio
         if (Validate(form) is { } fault)
             return fault;
         if (stations.Find(form.Mn) is not { } station || !station.Bindings.Any(binding => binding.OutletId == outlet.Id))
-            return Refusal.OfField("sampler-logger", "mn", "这个MN的数采仪没有绑定该排放口，请填写连接采样器的数采仪。");
+            return Refusal.OfField("sampler-logger", "mn", "该MN的数采仪未绑定该排放口，请填写连接采样器的数采仪。");
         if (await db.Set<Sampler>().AnyAsync(each => each.Mn == station.Mn, ct))
-            return Refusal.OfField("sampler-twice", "mn", "这台数采仪已登记过采样器，一台数采仪只能控制一台采样器。");
+            return Refusal.OfField("sampler-twice", "mn", "该数采仪已登记过采样器，一台数采仪只能控制一台采样器。");
         var sampler = new Sampler
         {
             Id = NewId.Make(),
@@ -66,8 +66,8 @@ internal sealed class RegisterSampler(MonitoringDb db, ISources sources, IStatio
         if (string.IsNullOrWhiteSpace(form.Name) || form.Name.Trim().Length > 60)
             return Refusal.OfField("sampler-name", "name", "请填写采样器名称，不超过60个字。");
         if (form.Bottles is < 1 or > 99)
-            return Refusal.OfField("sampler-bottles", "bottles", "留样瓶数在1至99之间。");
-        return form.VolumeMl is < 50 or > 5000 ? Refusal.OfField("sampler-volume", "volumeMl", "每瓶容量在50至5000毫升之间。") : null;
+            return Refusal.OfField("sampler-bottles", "bottles", "留样瓶数应在1至99之间。");
+        return form.VolumeMl is < 50 or > 5000 ? Refusal.OfField("sampler-volume", "volumeMl", "每瓶容量应在50至5000毫升之间。") : null;
     }
 
     [Signals("samplers")]

@@ -133,7 +133,7 @@ internal sealed class Sample : IStateful<SampleState>, IOfEnterprise
         new("sample", "留样", $"{Number} {EnterpriseName}", $"{OutletName} {VaseNo}号瓶", State.InChinese(), $"/samplers/{SamplerId}", [.. InboxEntries()])
         {
             Group = WorkGroup.Monitoring,
-            Matter = State == SampleState.Full ? "自动留下的水样还没有取走" : $"自动留下的水样{State.InChinese()}",
+            Matter = State == SampleState.Full ? "留样待取" : $"自动留下的水样{State.InChinese()}",
         };
 
     private IEnumerable<InboxEntry> InboxEntries()

@@ -14,7 +14,7 @@ internal sealed class SharingPart(Node node, Colleagues colleagues) : IHealthSou
     {
         var gateways = colleagues.Gateways;
         var each = gateways.Select(one => one.Gateway!.Fault is null ? $"{one.Name} {one.Gateway.Connections} 条连接" : $"{one.Name} 不能保存报文");
-        return new HealthPart("接入网关", HealthLevel.Sound, $"{gateways.Count} 个在运行", JoinSentence(each, "没有网关在接收报文"))
+        return new HealthPart("接入网关", HealthLevel.Sound, $"{gateways.Count} 个在运行", JoinSentence(each, "没有网关正在接收报文"))
         {
             OfHouse = true,
         }.WorsenIf(gateways.Count == 0, HealthLevel.Faulty, "请启动至少一个 Cluster:Roles 含 gateway 的程序；恢复后由数采仪补传。");
@@ -29,8 +29,8 @@ internal sealed class SharingPart(Node node, Colleagues colleagues) : IHealthSou
         {
             OfHouse = true,
         }
-            .WorsenIf(heldLaneCount < LaneSet.Count, HealthLevel.Doubtful, "有程序刚启动或刚停止，半分钟内会重新分配；一直如此的，请检查各程序与数据库的连接。")
-            .WorsenIf(workers.Count == 0, HealthLevel.Faulty, "请启动至少一个 Cluster:Roles 含 worker 的程序；已应答的报文不会丢失，启动后接着处理。");
+            .WorsenIf(heldLaneCount < LaneSet.Count, HealthLevel.Doubtful, "有程序刚启动或刚停止，半分钟内会重新分配；如问题持续，请检查各程序与数据库的连接。")
+            .WorsenIf(workers.Count == 0, HealthLevel.Faulty, "请启动至少一个 Cluster:Roles 含 worker 的程序；已应答的报文不会丢失，启动后继续处理。");
     }
 
     private static string JoinSentence(IEnumerable<string> each, string none) => string.Join("，", each.DefaultIfEmpty(none)) + "。";

@@ -32,7 +32,7 @@ internal sealed class CheckBlocks(MonitoringDb db, GatewayDb gateway, StoredBloc
             .ToHashSetAsync(ct);
         foreach (var block in damaged)
         {
-            var fault = new IntegrityFault($"{block.Month} {block.Kind.InChinese()}", Subject: null, $"读不出{block.Describe()}");
+            var fault = new IntegrityFault($"{block.Month} {block.Kind.InChinese()}", Subject: null, $"无法读取{block.Describe()}");
             if (acknowledged.Contains(block.Name))
                 check.Acknowledged.Add(fault);
             else

@@ -18,16 +18,16 @@ internal sealed class DamagePart(MonitoringDb db) : IHealthSource
         );
         return
         [
-            new HealthPart("归档数据", HealthLevel.Doubtful, $"{all.Count} 处损坏", $"读不出{blockNames}{(all.Count > MaxNamesShown ? "等" : "")}。")
+            new HealthPart("归档数据", HealthLevel.Doubtful, $"{all.Count} 处损坏", $"无法读取{blockNames}{(all.Count > MaxNamesShown ? "等" : "")}。")
             {
-                Advice = "都已确认。请继续保留损坏之前的备份。",
+                Advice = "均已确认。请继续保留损坏之前的备份。",
                 Path = "/damaged-blocks",
                 OfHouse = true,
                 Grave = true,
             }.WorsenIf(
                 all.Exists(block => block.State == DamagedBlockState.Found),
                 HealthLevel.Faulty,
-                "其他数据照常处理。请检查磁盘，把备份目录另存一份，再到“数据损坏”里确认。"
+                "其他数据照常处理。请检查磁盘，将备份目录另存一份，再到“数据损坏”中确认。"
             ),
         ];
     }

@@ -58,7 +58,7 @@ internal sealed class DamagedBlock : IStateful<DamagedBlockState>, IInstallation
         new(
             "damaged-block",
             "系统",
-            $"读不出{Describe()}",
+            $"无法读取{Describe()}",
             "系统自检",
             State.InChinese(),
             $"/damaged-blocks/{Id}",

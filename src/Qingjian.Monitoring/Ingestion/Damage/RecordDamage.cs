@@ -41,7 +41,7 @@ internal sealed class RecordDamage(
                 .FromChunks(raw.Blocks, chunks, db.Now, ct)
                 .Concat(hourBlocks.Select(block => DescribeDamage.FromHourBlock(block, db.Now)))
         )
-            await workflow.Commit(block, workflow.BeginCreate(block, "find", $"读不出{block.Describe()}", ct));
+            await workflow.Commit(block, workflow.BeginCreate(block, "find", $"无法读取{block.Describe()}", ct));
     }
 
     /// <summary>The months of raw packets that retention has to spare, because they hold damaged bytes.</summary>

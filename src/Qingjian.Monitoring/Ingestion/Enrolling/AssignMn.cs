@@ -8,7 +8,7 @@ internal sealed class AssignMn(MonitoringDb db, IStations stations, VisibleStati
 {
     internal sealed record Request(
         long Version,
-        [FormField("MN", MaxLength = 40, Optional = true, Hint = "须是档案里已登记的数采仪。不填就用平台生成的 MN；更换设备时填原来的 MN，数据可以接续。")]
+        [FormField("MN", MaxLength = 40, Optional = true, Hint = "须是档案中已登记的数采仪。不填则使用平台生成的 MN；更换设备时填原来的 MN，数据可以接续。")]
             string? Mn = null
     ) : IRequest;
 
@@ -16,21 +16,21 @@ internal sealed class AssignMn(MonitoringDb db, IStations stations, VisibleStati
 
     public static Refusal? CheckOwnArea(LoggerEnrolment entity, IStations stations, VisibleStations visible) =>
         entity.Mn is { } mn && stations.Find(mn) is { } station && !visible.MaySee(station)
-            ? Refusal.OfCaller("enrolment-foreign", "这台数采仪已由其他地区受理，请联系该地区的工程师。")
+            ? Refusal.OfCaller("enrolment-foreign", "该数采仪已由其他地区受理，请联系该地区的工程师。")
             : null;
 
     public override async Task<Refusal?> Execute(LoggerEnrolment entity, Request request, UnitOfWork work)
     {
         var mn = string.IsNullOrWhiteSpace(request.Mn) ? entity.Mn ?? entity.ProposedMn : request.Mn.Trim();
         if (visible.FindByMn(mn) is not { State: MonitorState.Active } station)
-            return Refusal.OfField("enrolment-unregistered", "mn", $"本辖区没有 MN 为 {mn} 的在用数采仪。请先登记或者导入它，再来同意。");
+            return Refusal.OfField("enrolment-unregistered", "mn", $"本辖区没有 MN 为 {mn} 的在用数采仪。请先登记或导入，再同意申请。");
         if (
             await db.Set<LoggerEnrolment>()
                 .AnyAsync(other => other.Mn == station.Mn && other.State == LoggerEnrolmentState.Assigned && other.Id != entity.Id, work.Cancellation)
         )
-            return Refusal.OfField("enrolment-taken", "mn", "这个 MN 已经分给另一份入网申请，请先改正那一份。");
+            return Refusal.OfField("enrolment-taken", "mn", "该 MN 已分配给另一份入网申请，请先改正该申请。");
         if (entity.Mn != station.Mn && work.Now - links.Find(station.Mn)?.LastPacketAt < TimeSpan.FromMinutes(10))
-            return Refusal.OfField("enrolment-taken", "mn", "十分钟内还有设备用这个 MN 上报。请核对 MN；更换设备的，请等旧设备停止上报十分钟。");
+            return Refusal.OfField("enrolment-taken", "mn", "十分钟内仍有设备使用该 MN 上报。请核对 MN；如更换设备，请等待旧设备停止上报十分钟。");
         entity.Assign(station.Mn);
         work.AddHistory($"同意入网，MN 为 {station.Mn}");
         return null;

@@ -16,7 +16,7 @@ internal sealed class DeliverMns(
     Conversations conversations
 )
 {
-    private const string WrongPassword = "申请里的访问密码与登记的不一致，MN 没有下发；请改正档案或者现场的密码";
+    private const string WrongPassword = "申请中的访问密码与登记的不一致，MN 未下发；请改正档案或现场的密码";
 
     private static readonly TimeSpan ResendPause = TimeSpan.FromMinutes(10);
 
@@ -47,7 +47,7 @@ internal sealed class DeliverMns(
     // Returns why the MN must not be sent, or null. The command contains the registered password, so it goes only to an applicant that has presented it.
     private string? CheckApplicant(Applicant applicant, Station station) =>
         !CryptographicOperations.FixedTimeEquals(applicant.Last.Password, station.Password.Span) ? WrongPassword
-        : !addresses.MaySendTo(station, applicant.Session.Peer) ? $"来源地址 {applicant.Session.Peer} 未经核实，MN 没有下发；请在该数采仪的链路页核实这个地址"
+        : !addresses.MaySendTo(station, applicant.Session.Peer) ? $"来源地址 {applicant.Session.Peer} 未经核实，MN 未下发；请在该数采仪的链路页核实该地址"
         : null;
 
     private async Task Send(LoggerEnrolment row, Station station, Applicant applicant, CancellationToken ct)

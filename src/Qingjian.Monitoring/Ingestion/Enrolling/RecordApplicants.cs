@@ -20,7 +20,7 @@ internal sealed class RecordApplicants(MonitoringDb db, Workflow<LoggerEnrolment
                 if (waitingPeers.Count >= options.Value.MostEnrolments || waitingPeers.Count(each => each == peer) >= options.Value.EnrolmentsPerAddress)
                 {
                     links.Applicants.Remove(applicant);
-                    applicant.Session.Refuse(applicant.Last.Frame, 1001, "待审核的入网申请太多，或者来自同一地址的太多");
+                    applicant.Session.Refuse(applicant.Last.Frame, 1001, "待审核的入网申请过多，或来自同一地址的申请过多");
                     continue;
                 }
                 if (row is null)

@@ -18,10 +18,10 @@ internal sealed class Destinations(IOptions<ForwardingOptions> options, IOptions
             return Refusal.OfField(
                 "relay-network",
                 "address",
-                $"{address} 不在允许转发的网段内。报文带有数采仪的密码，请运维人员把它加入 Forwarding:Networks 后重启。"
+                $"{address} 不在允许转发的网段内。报文带有数采仪的密码，请运维人员将其加入 Forwarding:Networks 后重启。"
             );
         if ((port == gateway.Port || port == gatewayOptions.Value.Port) && IsOurs(address))
-            return Refusal.OfField("relay-loop", "port", "这是本系统自己接收数采仪报文的端口，请填写上级平台的地址和端口。");
+            return Refusal.OfField("relay-loop", "port", "这是本系统接收数采仪报文的端口，请填写上级平台的地址和端口。");
         return new IPEndPoint(address, port);
     }
 

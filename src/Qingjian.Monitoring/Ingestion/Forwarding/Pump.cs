@@ -151,7 +151,7 @@ internal sealed class Pump(Relay relay, RelayBook book, PacketScan scan, Uplinks
             book.Settle(mn, stretch.Sent.Concat(stretch.GivenUp).Select(packet => packet.Id));
             progress.GivenUp += stretch.GivenUp.Count;
             foreach (var head in stretch.GivenUp.Select(packet => packet.Head))
-                book.Note($"已放弃 {mn} 的一条报文（CN={head.Command}，QN={head.Qn}）：平台应答了它后面的报文，唯独不应答这一条");
+                book.Note($"已放弃 {mn} 的一条报文（CN={head.Command}，QN={head.Qn}）：平台已应答其后的报文，但未应答该条");
         }
         RecordResults(ended);
     }
@@ -170,7 +170,7 @@ internal sealed class Pump(Relay relay, RelayBook book, PacketScan scan, Uplinks
             var (packets, missingCount) = scan.Find(ids, relay.Choice, isSelected);
             progress.GivenUp += missingCount;
             if (missingCount > 0)
-                book.Note($"{mn} 有待发的报文在本系统里已经找不到或者已损坏，无法转发");
+                book.Note($"{mn} 有待发的报文在本系统中已不存在或已损坏，无法转发");
             book.Settle(mn, ids.Except(packets.Select(packet => packet.Id)));
             lane.Going = lane.Send(packets, relay, links);
         }

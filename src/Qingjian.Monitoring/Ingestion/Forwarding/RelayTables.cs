@@ -9,10 +9,10 @@ internal enum RelayLine
     [Label("畅通", Tone.Good)]
     Flowing,
 
-    [Label("连不上", Tone.Bad)]
+    [Label("无法连接", Tone.Bad)]
     Unreachable,
 
-    [Label("没有应答", Tone.Bad)]
+    [Label("未应答", Tone.Bad)]
     Silent,
 
     [Label("地址未获允许", Tone.Bad)]

@@ -12,10 +12,10 @@ internal sealed record RelayTerms(
     [FormField("IP 地址", Code = "relay-terms")] string Address,
     [FormField("端口", Min = 1, Max = 65535, Code = "relay-terms", Hint = "平台接收 HJ 212 报文的端口")] int Port,
     [FormField("转发的数据", Code = "relay-terms")] IReadOnlyList<int> Commands,
-    [FormField("地区", Optional = true, Hint = "不选为整个辖区")] string? Area = null,
-    [FormField("只转发这些 MN", Optional = true, Hint = "一行一个；不填为地区内的全部")] IReadOnlyList<string>? Only = null,
-    [FormField("不转发这些 MN", Optional = true, Hint = "它们待发的报文也不再发出")] IReadOnlyList<string>? Except = null,
-    [FormField("每个 MN 单独连接", Optional = true, Hint = "平台按连接认设备，或者应答不带 MN 的，请打开")] bool PerMonitor = false,
+    [FormField("地区", Optional = true, Hint = "不选表示整个辖区")] string? Area = null,
+    [FormField("只转发这些 MN", Optional = true, Hint = "一行一个；不填默认为地区内的全部")] IReadOnlyList<string>? Only = null,
+    [FormField("不转发这些 MN", Optional = true, Hint = "其待发的报文也不再发出")] IReadOnlyList<string>? Except = null,
+    [FormField("每个 MN 单独连接", Optional = true, Hint = "如平台按连接识别设备，或应答不带 MN，请开启")] bool PerMonitor = false,
     [FormField("等待应答（秒）", Optional = true, Min = 1, Max = 120, Code = "relay-terms")] int AnswerSeconds = 10,
     [FormField("重发次数", Optional = true, Min = 1, Max = 10, Code = "relay-terms")] int Resends = 3,
     long Version = 0
@@ -51,6 +51,6 @@ internal sealed class CheckTerms(Destinations destinations, VisibleStations stat
     private Refusal? CheckMnsKnown(string field, IEnumerable<string> mns, string area) =>
         mns.Where(mn => stations.FindByMn(mn)?.Division.StartsWith(DivisionScope.Prefix(area), StringComparison.Ordinal) != true).Take(5).ToList()
             is [_, ..] unknownMns
-            ? Refusal.OfField("relay-mn", field, $"所选地区没有登记这些 MN：{string.Join('、', unknownMns)}。请核对。")
+            ? Refusal.OfField("relay-mn", field, $"所选地区未登记这些 MN：{string.Join('、', unknownMns)}。请核对。")
             : null;
 }

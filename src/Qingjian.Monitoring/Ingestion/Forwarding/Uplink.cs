@@ -61,9 +61,9 @@ internal sealed class Uplink : IDisposable
                 noteFault(
                     (fault as SocketException)?.SocketErrorCode switch
                     {
-                        SocketError.ConnectionRefused => "平台拒绝连接：对方没有在这个端口接收",
-                        null or SocketError.TimedOut => "连接超时：线路不通，或者被防火墙拦下",
-                        var other => $"连不上平台（{other}）",
+                        SocketError.ConnectionRefused => "平台拒绝连接：对方未监听该端口",
+                        null or SocketError.TimedOut => "连接超时：线路不通，或被防火墙拦截",
+                        var other => $"无法连接平台（{other}）",
                     }
                 );
         }
@@ -139,7 +139,7 @@ internal sealed class Uplink : IDisposable
                 var rest = read.Buffer;
                 unexpectedBytes = ReadAnswers(frames, ref rest) ? 0 : unexpectedBytes + read.Buffer.Length - rest.Length;
                 if (unexpectedBytes + rest.Length > MaxUnexpectedBytes)
-                    noteFault("平台发来大量不是应答的内容，已断开重连");
+                    noteFault("平台发来大量非应答内容，已断开重连");
                 if (unexpectedBytes + rest.Length > MaxUnexpectedBytes || read.IsCompleted)
                     break;
                 pipe.AdvanceTo(rest.Start, rest.End);
@@ -162,11 +162,11 @@ internal sealed class Uplink : IDisposable
         var answered = false;
         while (frames.TryRead(ref input, out var frame) is var status and not FrameStatus.NeedMore)
             if (status == FrameStatus.Broken)
-                noteFault("平台发来的报文无法读取：长度或者校验码不对");
+                noteFault("平台发来的报文无法读取：长度或校验码不正确");
             else if (PacketHead.Parse(frame.Segment) is var head && head.IsAnswer)
                 answered |= MatchAnswer(head);
             else
-                noteFault($"平台下发了命令 CN={head.Command}，没有执行，也没有转给数采仪");
+                noteFault($"平台下发了命令 CN={head.Command}，未执行，也未转给数采仪");
         return answered;
     }
 
@@ -178,7 +178,7 @@ internal sealed class Uplink : IDisposable
             if (answer.Mn.Length == 0 && monitors.Count > 1)
             {
                 if (!ambiguous)
-                    noteFault("平台的应答没有 MN，分不清答的是哪一台，已改用每个 MN 单独连接并重发。请在“修改”中打开这一项");
+                    noteFault("平台的应答没有 MN，无法确定对应的设备，已改用每个 MN 单独连接并重发。请在“修改”中打开该项");
                 ambiguous = true;
                 waiting.ForEach(each => each.Answered.TrySetResult(false));
                 return false;

@@ -34,7 +34,7 @@ internal sealed class Uplinks(Relay relay, IPEndPoint endpoint, int maxConnectio
                 perMonitor = true;
                 return await Send(packet, tries);
             }
-            noteFault($"{packet.Raw.Mn} 的报文（CN={packet.Head.Command}）{(link.IsOpen ? "没有应答" : "还没有应答，连接就断了")}");
+            noteFault($"{packet.Raw.Mn} 的报文（CN={packet.Head.Command}）{(link.IsOpen ? "未应答" : "尚未应答，连接已断开")}");
             // A connection that has died silently looks exactly like this, so it is closed.
             if (link.Silence > relay.AnswerTimeout() * (relay.Resends + 3))
                 link.Dispose();

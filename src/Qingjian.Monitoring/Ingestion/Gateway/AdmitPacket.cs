@@ -48,7 +48,7 @@ internal static class AdmitPacket
         if (station.PasswordLost)
         {
             if (!station.AcceptWrongPassword)
-                return Admission.Refuse(RefusalReasons.KeyLost, "平台的密封密钥丢失，登记的访问密码读不出来，暂时无法核对");
+                return Admission.Refuse(RefusalReasons.KeyLost, "平台的密封密钥丢失，登记的访问密码无法读取，暂时无法核对");
         }
         else if (!CryptographicOperations.FixedTimeEquals(packet.Pw, station.Password.Span))
         {
@@ -59,7 +59,7 @@ internal static class AdmitPacket
         if ((station.HasKey || station.KeyLost) && !frame.WasEncrypted && MustBeEncrypted(packet) && !CameBeforeFirstKey(station, now))
         {
             if (!allowPlain)
-                return Admission.Refuse(RefusalReasons.Unencrypted, "该数采仪已登记密钥，报文却未加密；核实来源之前不入库、不判定");
+                return Admission.Refuse(RefusalReasons.Unencrypted, "该数采仪已登记密钥，但报文未加密；核实来源之前不入库、不判定");
             marks |= RawMarks.Unencrypted;
         }
         if (station.State != MonitorState.Active)

@@ -17,21 +17,21 @@ internal sealed class GatewayPart(GatewayHealth health, GatewayTraffic traffic, 
             [
                 new("数采仪接入", HealthLevel.Faulty, "不能保存报文", fault)
                 {
-                    Advice = "报文存不下来就不应答，恢复后由数采仪补传。请检查磁盘空间和数据库。",
+                    Advice = "报文无法保存时不予应答，恢复后由数采仪补传。请检查磁盘空间和数据库。",
                     Grave = true,
                 },
             ];
         if (traffic.Last.AnswerMillis is > SlowMillis and var slowest)
             return
             [
-                new("数采仪接入", HealthLevel.Faulty, "应答过慢", $"上一分钟最慢的应答用了 {slowest / 1000.0:0.0} 秒。")
+                new("数采仪接入", HealthLevel.Faulty, "应答过慢", $"上一分钟最慢的应答耗时 {slowest / 1000.0:0.0} 秒。")
                 {
-                    Advice = "数采仪等不到应答会反复重发。请查看磁盘、数据库和备库是否过忙。",
+                    Advice = "数采仪未收到应答会反复重发。请查看磁盘、数据库和备库是否过忙。",
                 },
             ];
         return
         [
-            new("数采仪接入", HealthLevel.Sound, $"{health.Packets} 条报文", $"启动以来保存的报文；另有 {health.UnansweredByReason.Values.Sum()} 条没有应答。"),
+            new("数采仪接入", HealthLevel.Sound, $"{health.Packets} 条报文", $"启动以来保存的报文；另有 {health.UnansweredByReason.Values.Sum()} 条未应答。"),
         ];
     }
 }

@@ -35,7 +35,7 @@ internal static class GatewayStatus
     {
         List<GatewayReport> all = node.Clustered ? [.. colleagues.Gateways.Select(each => each.Gateway!)] : [GatewayReport.Of(gateway, health)];
         var fault =
-            all.Count == 0 ? "没有网关在运行，数采仪会在恢复后补传；请联系系统管理员"
+            all.Count == 0 ? "没有正在运行的网关，数采仪会在恢复后补传；请联系系统管理员"
             : all.Exists(each => each.Fault is not null) ? "存储暂不可用，报文未应答，数采仪会自动重发；请检查磁盘与数据库"
             : null;
         return TypedResults.Ok(

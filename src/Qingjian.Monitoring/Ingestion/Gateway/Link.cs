@@ -394,6 +394,6 @@ internal sealed record LinkView(
     /// <summary>The warning shown for a week after an unencrypted packet from a logger that has a key.</summary>
     public string? UnencryptedWarning(DateTimeOffset now) =>
         UnencryptedAt is { } at && now - at < TimeSpan.FromDays(7)
-            ? $"已登记密钥，却收到未加密的报文（最近 {BeijingTime.ClockOf(at):M月d日HH:mm}），请核实是否他人冒发"
+            ? $"已登记密钥，但收到未加密的报文（最近 {BeijingTime.ClockOf(at):M月d日HH:mm}），请核实是否他人冒发"
             : null;
 }

@@ -164,7 +164,7 @@ internal static class ListLinks
             link?.Connections ?? 0,
             link?.Packets ?? 0,
             link?.Refusals.Values.Sum(refusal => refusal.Times) ?? 0,
-            [.. ListUncoveredOutlets(station, stations, day).Select(outlet => $"{outlet}已没有数采仪，仍需监控的请绑定"), .. lineWarnings]
+            [.. ListUncoveredOutlets(station, stations, day).Select(outlet => $"{outlet}已没有数采仪，如仍需监控，请绑定"), .. lineWarnings]
         );
     }
 

@@ -141,7 +141,7 @@ internal static class ListPackets
             || stations.FindByMn(packet.Mn) is not { } station
         )
             return raw.Blocks.IsDamaged(new RawId(number))
-                ? Vocabulary.Refusal.Of("packet-damaged", "这条报文的原文在磁盘上损坏，读不出来。需要原文的，请系统管理员按“数据损坏”页的说明从备份中查找。")
+                ? Vocabulary.Refusal.Of("packet-damaged", "该条报文的原文在磁盘上损坏，无法读取。如需原文，请系统管理员按“数据损坏”页的说明从备份中查找。")
                 : Refusal.NotFound;
         return new InspectedPacket(
             id,
@@ -202,7 +202,7 @@ internal static class ListPackets
     private static Outcome<InspectedPacket> Inspect(Pasted request, VisibleStations stations, ProtocolRules rules)
     {
         if (string.IsNullOrWhiteSpace(request.Text))
-            return Vocabulary.Refusal.OfField("packet-empty", "text", "请粘贴一条或多条报文，从 ## 开始；没有包头的数据段也可以");
+            return Vocabulary.Refusal.OfField("packet-empty", "text", "请粘贴一条或多条报文，从 ## 开始；也可粘贴不含包头的数据段");
         if (request.Text.Length > 64 * 1024)
             return Vocabulary.Refusal.OfField("packet-long", "text", "一次最多检查 64 KB，请分批粘贴");
         var settings = SettingsFor(rules, station: null);

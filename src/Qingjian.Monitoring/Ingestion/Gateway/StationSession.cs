@@ -247,18 +247,18 @@ internal sealed class StationSession : IDisposable
             if (applicant?.Offered is { } offered)
                 services.Hears.Heard(offered, packet);
             else
-                Refuse(frame.Raw, packet.Command, "应答没有 MN，平台也没有向这条连接下发过 MN");
+                Refuse(frame.Raw, packet.Command, "应答没有 MN，平台也未向该连接下发过 MN");
         }
         else if (Hardware.Of(packet) is not { } hardware)
-            Refuse(frame.Raw, 1001, "缺少数采仪编号 i23005，或者硬件序号过长、含有不能使用的字符");
+            Refuse(frame.Raw, 1001, "缺少数采仪编号 i23005，或硬件序号过长、含有不能使用的字符");
         else if (applicant is not null && applicant.Hardware != hardware)
-            Refuse(frame.Raw, 1001, "同一条连接已经用别的硬件序号申请过");
+            Refuse(frame.Raw, 1001, "同一条连接已经用其他硬件序号申请过");
         else
         {
             applicant ??= new Applicant(this, hardware, Encoding.ASCII.GetString(packet.St));
             applicant.SetRequest(new(now, packet.Pw.ToArray(), frame.Raw.ToArray(), services.BuildAnswer(packet).ToArray()));
             if (!services.Links.Applicants.TryAdd(applicant))
-                Refuse(frame.Raw, 1001, "同时申请入网的连接太多");
+                Refuse(frame.Raw, 1001, "同时申请入网的连接过多");
         }
         return RefusalPause;
     }
@@ -302,14 +302,14 @@ internal sealed class StationSession : IDisposable
         var entry = fault.Entry;
         var text =
             fault.Rule == Finding.EncryptedNoKey && services.Stations.Find(mn) is { HasKey: true }
-                ? "2025版加密包，登记的密钥解不开：请核对数采仪现用的密钥，改正登记后重放"
+                ? "2025版加密包，登记的密钥无法解密：请核对数采仪现用的密钥，改正登记后重放"
                 : entry.Text;
         var detail = $"第 {fault.Offset + 1} 字节：{text}";
         // For a well-formed frame with an unregistered MN, the missing registration is the reason given, whatever else is wrong.
         if (cn != 0 && !mn.IsEmpty && services.Stations.Find(mn) is null)
             services.Quarantine(this, raw, RefusalReasons.UnknownMn, $"MN 未登记；{detail}", mn, cn, now);
         else if (fault.Rule == Finding.EncryptedNoKey && services.Stations.Find(mn) is { KeyLost: true })
-            services.Quarantine(this, raw, RefusalReasons.KeyLost, "平台的密封密钥丢失，登记的加密密钥读不出来，暂时无法解密", mn, cn, now);
+            services.Quarantine(this, raw, RefusalReasons.KeyLost, "平台的密封密钥丢失，登记的加密密钥无法读取，暂时无法解密", mn, cn, now);
         else
             services.Quarantine(this, raw, entry.Code, detail, mn, cn, now);
         if (++badFrames >= services.Options.MostBadFrames)

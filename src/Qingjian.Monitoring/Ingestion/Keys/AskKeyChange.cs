@@ -36,7 +36,7 @@ internal static class AskKeyChange
     }
 
     private static Task<Outcome<Answer>> Cancel(Request request, VisibleStations stations, IMonitorKeys keys, CancellationToken ct) =>
-        ApplyToEach(request.Ids, stations, async station => await keys.Cancel(station, ct) ? null : "没有可以取消的更换要求");
+        ApplyToEach(request.Ids, stations, async station => await keys.Cancel(station, ct) ? null : "没有可取消的更换要求");
 
     private static async Task<Outcome<Answer>> StateSharing(
         Sharing request,

@@ -24,7 +24,7 @@ internal sealed class KeyPlan(IServiceScopeFactory scopes)
     /// <summary>The Chinese warning that the link shows for a stuck key change, or null. A key sent by hand has one attempt only.</summary>
     public static string? DescribeWarning(Station station, DateTimeOffset now) =>
         !station.KeyNext.IsEmpty && (station.KeyTries > 1 || station.KeySentAt?.AddHours(1) <= now) ? "更换密钥没有得到确认"
-        : station.State == MonitorState.Active && DueAt(station)?.AddDays(1) <= now ? "密钥到期后没有换成，原因见“加密密钥”"
+        : station.State == MonitorState.Active && DueAt(station)?.AddDays(1) <= now ? "密钥到期后未能更换，原因见“加密密钥”"
         : null;
 
     /// <summary>Reads the upper platforms and returns a function that says in Chinese why the platform may not generate a key for a logger, or returns
@@ -43,10 +43,11 @@ internal sealed class KeyPlan(IServiceScopeFactory scopes)
             station switch
             {
                 { KeyLost: true } or { PasswordLost: true } => "平台的密封密钥丢失，请系统管理员按“系统健康”的提示放回",
-                { HasKey: false } => "没有登记密钥；第一把密钥请在现场设置，并填入数采仪档案",
+                { HasKey: false } => "未登记密钥；首个密钥请在现场设置，并填入数采仪档案",
                 { State: not MonitorState.Active } => "数采仪不在用",
-                _ when forwarded.Exists(gets => gets(station)) => "报文原样转发上级平台，自动换钥后对方解不开；请与对方约定新密钥，在“下发命令”中用 1014 下发",
-                { KeyShared: true } => "密钥与其他平台共用，自动换钥后对方解不开；请与对方约定新密钥，在“下发命令”中用 1014 下发",
+                _ when forwarded.Exists(gets => gets(station)) =>
+                    "报文原样转发上级平台，自动换钥后对方无法解密；请与对方约定新密钥，在“下发命令”中用 1014 下发",
+                { KeyShared: true } => "密钥与其他平台共用，自动换钥后对方无法解密；请与对方约定新密钥，在“下发命令”中用 1014 下发",
                 { KeyShared: null } => SharingUnstated,
                 _ => null,
             };

@@ -137,7 +137,7 @@ internal static class ListLoggerKeys
                 ? $"{BeijingTime.ClockOf(at):M月d日HH:mm}以后自动下发"
                 : "数采仪从可信的地址用现用密钥上报后，自动下发";
         if (!station.KeyNext.IsEmpty)
-            return (LoggerKeyState.Unconfirmed, $"新旧密钥都能用，经过见指令记录{(wanted ? $"；{next}" : "")}");
+            return (LoggerKeyState.Unconfirmed, $"新旧密钥均可使用，经过见指令记录{(wanted ? $"；{next}" : "")}");
         if (wanted)
             return (LoggerKeyState.Waiting, next);
         return station.KeySince is null ? (LoggerKeyState.AgeUnknown, "更换一次后开始计算期限") : (LoggerKeyState.Current, "");

@@ -19,7 +19,7 @@ internal sealed class CorrectOutage(OutageGuards guards, OutageRecounts recounts
     public override async Task<Refusal?> Execute(Outage entity, Request request, UnitOfWork work)
     {
         if (request.EndedAt is null && entity.Cause != OutageCause.Entered)
-            return Refusal.OfField("outage-end", "endedAt", "这次中断已经恢复，请填写恢复时间。");
+            return Refusal.OfField("outage-end", "endedAt", "本次中断已经恢复，请填写恢复时间。");
         if (await guards.CheckTimes(entity.Id, request.Since, request.EndedAt, work.Cancellation) is { } refusal)
             return refusal;
         var before = entity.FormatTimes();

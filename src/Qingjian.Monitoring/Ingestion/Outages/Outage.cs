@@ -15,11 +15,11 @@ internal enum OutageState
 internal enum OutageCause
 {
     /// <summary>A gateway listened, and no logger was heard.</summary>
-    [Label("没有收到任何报文")]
+    [Label("未收到任何报文")]
     NoPackets,
 
     /// <summary>No gateway was running, or none could store packets.</summary>
-    [Label("网关没有工作")]
+    [Label("网关未运行")]
     NoGateway,
 
     /// <summary>The bureau knows of it, and the program could not notice it.</summary>

@@ -16,11 +16,11 @@ internal sealed class OutagePart(MonitoringDb db) : IHealthSource
             new(
                 "平台中断",
                 HealthLevel.Faulty,
-                "收不到任何报文",
-                $"自{BeijingTime.ClockOf(found.Since):M月d日HH:mm}起没有一台数采仪上报，这段时间不计为企业断线。"
+                "未收到任何报文",
+                $"自{BeijingTime.ClockOf(found.Since):M月d日HH:mm}起所有数采仪均未上报，该时段不计为企业断线。"
             )
             {
-                Advice = "请检查专线、防火墙和端口映射。查明不是平台原因的，请监控工程师在“平台中断”里认定。",
+                Advice = "请检查专线、防火墙和端口映射。如查明并非平台原因，请监控工程师在“平台中断”中认定。",
                 OfHouse = true,
             },
         ];

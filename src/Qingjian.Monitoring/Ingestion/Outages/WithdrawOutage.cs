@@ -5,7 +5,7 @@ internal sealed class WithdrawOutage(OutageGuards guards, OutageRecounts recount
 {
     public override Task<Refusal?> Guard(Outage entity, UnitOfWork work) =>
         Task.FromResult(
-            entity.Cause == OutageCause.Entered ? guards.CheckArea() : Refusal.OfCaller("outage-measured", "这次中断由系统测得；不是平台原因的，请作出认定。")
+            entity.Cause == OutageCause.Entered ? guards.CheckArea() : Refusal.OfCaller("outage-measured", "本次中断由系统测得；如非平台原因，请作出认定。")
         );
 
     public override Task<Refusal?> Execute(Outage entity, ReasonRequest request, UnitOfWork work)

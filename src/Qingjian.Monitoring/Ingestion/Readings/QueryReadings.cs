@@ -195,7 +195,7 @@ internal static class QueryReadings
             return why;
         var outletIds = outlets.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Distinct().ToList();
         if (outletIds.Count > MaxOutletsCompared)
-            return Refusal.OfField("outlets-many", "outlets", $"一张图最多放{MaxOutletsCompared}个排放口，请去掉几个。");
+            return Refusal.OfField("outlets-many", "outlets", $"一张图最多显示{MaxOutletsCompared}个排放口，请减少所选排放口。");
         var drawn = new List<OutletSeries>();
         foreach (var outlet in outletIds)
             if (await read.FindAny(outlet, monitor: null, ct) is { } source)
@@ -353,7 +353,7 @@ internal static class QueryReadings
             _ => TimeSpan.FromDays(3660),
         };
         if (from >= until)
-            return Refusal.OfField("period-reversed", "from", "开始时间应早于结束时间，请调换");
+            return Refusal.OfField("period-reversed", "from", "开始时间应早于结束时间，请改正");
         if (until - from > longest)
             return Refusal.OfField(
                 "period-long",

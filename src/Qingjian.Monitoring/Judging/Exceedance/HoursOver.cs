@@ -19,7 +19,7 @@ internal static class HoursOver
     /// <param name="query">The further filters of the link, e.g. <c>from=2026-11-01</c>.</param>
     public static Figure BuildFigure(int value, string query) =>
         new(
-            "超限小时",
+            "高于限值小时数",
             value,
             "次",
             "小时值超过限值的次数，每个排放口每项因子每小时计一次；废水和焚烧炉的小时值只作预警，不单独认定超标",

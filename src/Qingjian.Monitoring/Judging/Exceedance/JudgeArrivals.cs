@@ -48,7 +48,7 @@ internal sealed class JudgeArrivals(
         var noted = unjudged.Count == 0 ? [] : await services.GetRequiredService<NoteUnjudged>().Write(unjudged, ct);
         await services
             .GetRequiredService<WriteVerdicts>()
-            .Write(judged, changes.Any(change => change.Late || change.Revised.Count > 0) ? "数据到达或者补传" : "数据到达", arrivals.Positions, ct);
+            .Write(judged, changes.Any(change => change.Late || change.Revised.Count > 0) ? "数据到达或补传" : "数据到达", arrivals.Positions, ct);
         if (noted.Count > 0)
             await services.GetRequiredService<JudgeWaiting>().OnArrival(noted, ct);
     }

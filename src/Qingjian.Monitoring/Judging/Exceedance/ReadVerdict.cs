@@ -146,7 +146,7 @@ internal static class ReadVerdict
         var row = result.Now.FirstOrDefault(each => each.Row.Period == kind && each.Row.Start == at);
         var verdict = row?.Verdicts.FirstOrDefault(each => each.Pollutant == factor);
         if (row is null || verdict is null)
-            return Refusal.Of("no-verdict", "这个时段没有收到该因子的数据，没有作出判定。").WithStatus(StatusCodes.Status404NotFound);
+            return Refusal.Of("no-verdict", "该时段未收到该因子的数据，未作出判定。").WithStatus(StatusCodes.Status404NotFound);
         var stored = result.Stored.GetValueOrDefault((kind, at));
         return VerdictWhy.Of(
             verdict,
@@ -191,5 +191,5 @@ internal static class ReadVerdict
     private static string DescribeComparison(bool same, bool stored) =>
         !stored ? "该时段尚未存储判定结果，以下为按当日施行的规则即时计算。"
         : same ? "已按数据当日施行的规则重新计算，与存储的判定逐字节一致。"
-        : "重新计算的结果与存储的判定不一致：数据、标记或者规则文件在判定之后有变化，请重新判定或者查看数据的修订。";
+        : "重新计算的结果与存储的判定不一致：数据、标记或规则文件在判定之后有变化，请重新判定或查看数据的修订。";
 }

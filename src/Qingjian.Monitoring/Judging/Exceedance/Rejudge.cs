@@ -74,7 +74,7 @@ internal static class Rejudge
         var compared = groups.Where(group => group.Stored).ToList();
         var differing = compared.Count(group => !group.Same);
         var sentence =
-            groups.Count == 0 ? $"{BeijingTime.InChinese(request.Day)}没有收到数据，没有可重新判定的内容。"
+            groups.Count == 0 ? $"{BeijingTime.InChinese(request.Day)}未收到数据，没有可重新判定的内容。"
             : request.RulesOf is { } other
                 ? $"按{BeijingTime.InChinese(other)}施行的规则计算，{compared.Count}组中{differing}组与存储的判定不同；未写入任何结果。"
             : differing == 0 ? $"按当日施行的规则重新判定{groups.Count}组，{compared.Count}组已存储的判定全部逐字节一致；未写入任何结果。"

@@ -135,7 +135,7 @@ internal static class ReviewHours
             return why;
         var attached = (request.FileIds ?? []).Distinct().ToList();
         if ((await files.Find(attached, ct)).Count != attached.Count)
-            return Refusal.OfField("file-missing", "fileIds", "有附件没有找到，请重新上传后再提交。");
+            return Refusal.OfField("file-missing", "fileIds", "部分附件未找到，请重新上传后再提交。");
 
         var (law, reason) = (result.Now[0].Law, request.Reason.Trim());
         var hourNumbers = request.Hours.Distinct().Order().ToList();
@@ -197,9 +197,9 @@ internal static class ReviewHours
         if (request.Hours.Count == 0)
             return Refusal.OfField("hours-missing", "hours", "请选择要审核的小时。");
         if (request.Hours.Where(hour => !received.Contains(hour)).Order().ToList() is { Count: > 0 } absent)
-            return Refusal.OfField("hour-not-received", "hours", $"{string.Join('、', absent)}时没有收到数据，没有可审核的值；缺失的数据请要求企业补传。");
+            return Refusal.OfField("hour-not-received", "hours", $"{string.Join('、', absent)}时未收到数据，没有可审核的值；缺失的数据请要求企业补传。");
         if (string.IsNullOrWhiteSpace(request.Reason))
-            return Refusal.OfField("reason-missing", "reason", "请写明认定的理由：核对了什么材料，依据是什么。");
+            return Refusal.OfField("reason-missing", "reason", "请填写认定的理由：核对的材料和认定依据。");
         return request.Reason.Length > MaxReasonLength
             ? Refusal.OfField("reason-too-long", "reason", $"理由不超过{MaxReasonLength}字，详细材料请作为附件上传。")
             : null;

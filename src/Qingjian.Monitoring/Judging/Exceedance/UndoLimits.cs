@@ -19,7 +19,7 @@ internal sealed class UndoLimits(MonitoringDb db) : UndoRule
             .ToListAsync(ct);
         foreach (var record in records.Where(one => exceeded.Exists(each => (each.OutletId, each.Factor) == (one.GetText("OutletId"), one.GetText("Code")))))
             record.KeepBecause(
-                "导入以后这个因子已有超标判定；限值有误的，请在排放口的档案里更正，系统随后自动重新判定。",
+                "导入以后该因子已有超标判定；如限值有误，请在排放口的档案中更正，系统随后自动重新判定。",
                 $"/verdicts?outletId={record.GetText("OutletId")}"
             );
     }

@@ -69,7 +69,7 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
         {
             (known.SupersededAt, known.SupersededWhy) = (db.Now, why);
             if (known.Outcome is VerdictOutcome.Exceeded or VerdictOutcome.Warning)
-                audit.Publish(new ExceedanceEnded(known.OutletId, known.Factor, known.StartAt, $"{why}，这个时段不再有数据。", known.Id));
+                audit.Publish(new ExceedanceEnded(known.OutletId, known.Factor, known.StartAt, $"{why}，该时段不再有数据。", known.Id));
         }
         await using var transaction = await db.Database.BeginTransactionAsync(ct);
         await db.VerifyLockHeld(ct);

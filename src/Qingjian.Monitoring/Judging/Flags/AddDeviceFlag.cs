@@ -10,7 +10,7 @@ internal static class AddDeviceFlag
 {
     internal sealed record Request(
         [FormField("数采仪MN", MaxLength = 32)] string Mn,
-        [FormField("标记", MaxLength = FlagMeaning.MaxLength, Hint = "照报文填写，区分大小写")] string Flag
+        [FormField("标记", MaxLength = FlagMeaning.MaxLength, Hint = "按报文填写，区分大小写")] string Flag
     );
 
     internal sealed record Added(string Id);
@@ -25,14 +25,14 @@ internal static class AddDeviceFlag
     )
     {
         if (stations.FindByMn(UserInput.Text(request.Mn)) is not { } station)
-            return Refusal.OfField("flag-logger", "mn", "本辖区没有这个MN的数采仪，请核对。");
+            return Refusal.OfField("flag-logger", "mn", "本辖区没有该MN的数采仪，请核对。");
         var flag = UserInput.Text(request.Flag);
         if (flag is [var letter])
             flag = DataFlags.Capital(letter).ToString();
         if (FindFlagName(FlagTable.Edition2017) is { } name && name == FindFlagName(FlagTable.Edition2025))
-            return Refusal.OfField("flag-standard", "flag", $"“{flag}”在各版标准里都是“{name}”，不能另作登记；设备用错的，请要求企业改正。");
+            return Refusal.OfField("flag-standard", "flag", $"“{flag}”在各版标准中均为“{name}”，不能另作登记；如设备使用有误，请要求企业改正。");
         if (await db.Set<DeviceFlag>().IgnoreQueryFilters().AnyAsync(each => each.Mn == station.Mn && each.Flag == flag, ct))
-            return Refusal.OfField("flag-twice", "flag", "这台数采仪的这个标记已经在列表里，请打开它登记含义。");
+            return Refusal.OfField("flag-twice", "flag", "该数采仪的该标记已经在列表中，请打开后登记含义。");
         var row = DeviceFlag.Of(station, flag, db.Now);
         await workflow.Commit(row, workflow.BeginCreate(row, "add", $"添加标记“{flag}”", ct));
         return new Added(row.Id);

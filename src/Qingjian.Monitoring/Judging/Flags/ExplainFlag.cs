@@ -7,7 +7,7 @@ internal sealed class ExplainFlag : EntityAction<DeviceFlag, ExplainFlag.Request
 {
     internal sealed record Request(
         long Version,
-        [FormField("含义", Hint = "这台数采仪带此标记的数据，包括已经收到的，都按这个含义重新判定")] StandardFlag? Meaning,
+        [FormField("含义", Hint = "该数采仪带此标记的数据，包括已经收到的，均按该含义重新判定")] StandardFlag? Meaning,
         [FormField("依据", MaxLength = 500, Example = "例如：厂家通讯协议说明书第12页")] string Basis
     ) : IRequest;
 

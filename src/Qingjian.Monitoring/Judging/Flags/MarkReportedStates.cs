@@ -145,8 +145,8 @@ internal sealed class MarkReportedStates(
             ToAt = span.To,
             Note =
                 $"数采仪{station.Mn}上报工况{state.Meaning.Word}，见原始报文{state.Value.RawPacketId}。"
-                + (kind.ProofNeeded ? "这种标记须附证明材料，请企业用“修改”补充。" : "")
-                + (state.OneOfSeveral ? "这台数采仪接有多台设施或者多个排放口，请核实是不是本排放口的工况。" : ""),
+                + (kind.ProofNeeded ? "该标记须附证明材料，请企业用“修改”补充。" : "")
+                + (state.OneOfSeveral ? "该数采仪接有多台设施或多个排放口，请核实是否为本排放口的工况。" : ""),
             MadeBy = Maker,
             MadeAt = state.Value.ReceivedAt,
             DueAt = due,

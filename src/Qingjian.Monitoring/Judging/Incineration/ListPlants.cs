@@ -50,7 +50,7 @@ internal static class ListPlants
         ["live"] = new("炉温在线", 16),
         ["low"] = new("今日低温次数（最多的炉）", 20),
         ["accountLevel"] = new("豁免时长已用（%档）", 19),
-        ["over"] = new("今日均值超限因子", 19),
+        ["over"] = new("今日均值高于限值的因子", 19),
         ["exceedanceDays"] = new("本月超标天数", 19),
     };
 

@@ -25,7 +25,7 @@ internal static class SetFurnace
             return invalid;
         var spare = request.SpareProbes.Select(code => code.Trim()).Where(code => code.Length > 0).Distinct().Order(StringComparer.Ordinal).ToList();
         if (spare.Find(code => code.Length != 6 || !code.StartsWith("i333", StringComparison.Ordinal)) is { } invalidCode)
-            return Refusal.OfField("furnace-probe", "spareProbes", $"“{invalidCode}”不是炉温测点的编码，应为 i3331x（上部）或者 i3332x（中部）。");
+            return Refusal.OfField("furnace-probe", "spareProbes", $"“{invalidCode}”不是炉温测点的编码，应为 i3331x（上部）或 i3332x（中部）。");
         var row = await db.Furnaces.FirstOrDefaultAsync(furnace => furnace.OutletId == outletId, ct);
         if (row is null)
             db.Furnaces.Add(

@@ -4,7 +4,7 @@ namespace Qingjian.Monitoring.Judging.Marks;
 internal sealed class AcceptMark(MonitoringDb db) : EntityAction<Mark, ReasonRequest>
 {
     public override Task<Refusal?> Guard(Mark entity, UnitOfWork work) =>
-        Task.FromResult(entity.WantsReview ? null : Refusal.Of("mark-stands", "这项标记已经有效，没有待审核的疑点，不用采纳；不认可的可以“不予采纳”。"));
+        Task.FromResult(entity.WantsReview ? null : Refusal.Of("mark-stands", "该项标记已经有效，没有待审核的疑点，无需采纳；如不认可，可以“不予采纳”。"));
 
     public override async Task<Refusal?> Execute(Mark entity, ReasonRequest request, UnitOfWork work)
     {

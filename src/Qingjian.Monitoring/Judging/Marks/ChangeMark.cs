@@ -30,7 +30,7 @@ internal sealed class ChangeMark(OutletMarks outlets, PlaceMark place) : EntityA
     {
         var wish = new MarkWish(request.Kind, request.From, request.To, request.Factors, request.Reason, request.FileIds);
         if (await outlets.Find(entity.OutletId, mn: null, DateOnly.FromDateTime(wish.Wanted.From), work.Cancellation) is not { } outlet)
-            return Refusal.OfField("outlet-not-marked", "from", "排放口在这一天没有绑定监测设备，不能标记；请核对日期。");
+            return Refusal.OfField("outlet-not-marked", "from", "排放口在该日未绑定监测设备，不能标记；请核对日期。");
         if (!(await place.CreateMarks(outlet, wish, clientKey: null, entity, work.Cancellation)).Try(out var rows, out var why))
             return why;
 

@@ -75,7 +75,7 @@ internal static class ListMarks
             ["enterpriseName"] = mark => mark.EnterpriseName,
             ["name"] = mark => mark.Name,
         },
-        Tabs = new Tabs<Mark, MarkState>(mark => mark.State) { { "review", "待局里核实", AwaitsReview } },
+        Tabs = new Tabs<Mark, MarkState>(mark => mark.State) { { "review", "待本局核实", AwaitsReview } },
         ["enterpriseName"] = new("企业", 29),
         ["outletName"] = new("排放口", 21),
         ["name"] = new("标记", 20),

@@ -26,7 +26,7 @@ internal static class MakeMark
                 earlierMarks[0].Kind == request.Kind
                 && earlierMarks.Min(mark => mark.FromAt) == BeijingTime.InstantOf(wish.Wanted.From)
                 && earlierMarks.Max(mark => mark.ToAt) == BeijingTime.InstantOf(wish.Wanted.To)
-                ? new StableCreatedMarks(await StableMark.Of(earlierMarks, workflow, ct), "这次请求此前已经收到，没有重复标记。", Again: true)
+                ? new StableCreatedMarks(await StableMark.Of(earlierMarks, workflow, ct), "本次请求此前已经收到，未重复标记。", Again: true)
                 : Refusal.OfField("mark-key-used", "key", "同一个 key 已经用于另一项标记；每项标记请用不同的 key。");
 
         if (!(await place.CreateMarks(outlet, wish, key, replacedMark: null, ct)).Try(out var rows, out var why))

@@ -32,7 +32,7 @@ internal static class MarkEvents
                         now,
                         trust,
                         triggerRule.Colour,
-                        $"{mark.Span}的标记“{mark.Name}”与数据或者其他标记不符：{doubt.Say}。请核对现场记录后更正标记，属实的提供证明材料。"
+                        $"{mark.Span}的标记“{mark.Name}”与数据或其他标记不符：{doubt.Say}。请核对现场记录后更正标记，属实的提供证明材料。"
                     )
                 );
         return audit;

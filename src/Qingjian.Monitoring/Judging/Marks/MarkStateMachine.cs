@@ -54,7 +54,7 @@ internal static class MarkStateMachine
     /// <summary>Why the enterprise may not change what an officer accepted with its answer.</summary>
     public static Task<Refusal?> CheckNotOfOrder(Mark mark) =>
         Task.FromResult(
-            mark.OrderId.Length == 0 ? null : Refusal.Of("mark-of-order", "这项标记是随督办反馈作出并经核查采纳的，不能自行修改；有异议请联系核查人员。")
+            mark.OrderId.Length == 0 ? null : Refusal.Of("mark-of-order", "该项标记是随督办反馈作出并经核查采纳的，不能自行修改；有异议请联系核查人员。")
         );
 
     /// <summary>The details of the mark that the evidence log stores with each entry.</summary>

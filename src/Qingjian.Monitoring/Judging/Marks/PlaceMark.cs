@@ -46,7 +46,7 @@ internal sealed class PlaceMark(MonitoringDb db, Rulebook book, OutletMarks mark
             return why;
         var attached = (wish.FileIds ?? []).Distinct().ToList();
         if ((await files.Find(attached, ct)).Count != attached.Count)
-            return Refusal.OfField("file-missing", "fileIds", "有附件没有找到，请重新上传后再提交。");
+            return Refusal.OfField("file-missing", "fileIds", "部分附件未找到，请重新上传后再提交。");
         var (from, to) = (BeijingTime.InstantOf(wanted.From), BeijingTime.InstantOf(wanted.To));
         await db.ClaimUnique(["mark", outlet.Outlet.Id, kind.Code, $"{from:O}"], ct);
         var duplicates = await db
@@ -60,7 +60,7 @@ internal sealed class PlaceMark(MonitoringDb db, Rulebook book, OutletMarks mark
             )
             .ToListAsync(ct);
         if (duplicates.Exists(mark => mark.Id != replacedMark?.Id && mark.Factors.Order().SequenceEqual(wanted.Factors.Order())))
-            return Refusal.OfField("mark-twice", "from", $"这段时间已经标记为“{kind.Name}”，不用重复标记；要改起止时间，请在原标记上“修改”。");
+            return Refusal.OfField("mark-twice", "from", $"该时段已经标记为“{kind.Name}”，无需重复标记；如需修改起止时间，请在原标记上“修改”。");
 
         var parts = StateMark.SplitByDeadline(wanted.From, wanted.To, now, outlet.Catalogue);
         if (replacedMark is not null && parts.Count > 1)

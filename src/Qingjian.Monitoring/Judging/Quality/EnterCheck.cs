@@ -18,7 +18,7 @@ internal sealed class EnterCheck(MonitoringDb db, ISources sources, Rulebook boo
         [FormField("排放口")] string OutletId,
         [FormField("因子")] string Factor,
         [FormField("类型")] InstrumentCheckKind Kind,
-        [FormField("时间", Hint = "开始校准或者比对的时间。")] DateTimeOffset MadeOn,
+        [FormField("时间", Hint = "开始校准或比对的时间。")] DateTimeOffset MadeOn,
         [FormField("零点漂移（%）", Optional = true, Min = -100, Max = 100, Code = "check-figure")] decimal? ZeroDrift,
         [FormField("量程漂移（%）", Optional = true, Min = -100, Max = 100, Code = "check-figure")] decimal? SpanDrift,
         [FormField("相对误差（%）", Optional = true, Min = -100, Max = 100, Code = "check-figure")] decimal? RelativeError,
@@ -41,7 +41,7 @@ internal sealed class EnterCheck(MonitoringDb db, ISources sources, Rulebook boo
     {
         var day = BeijingTime.DayOf(request.MadeOn);
         if (await sources.DutiesOf(request.OutletId, day, ct) is not { } duties)
-            return Refusal.OfField("outlet-unknown", "outletId", "没有找到这个排放口，请从列表中选择。");
+            return Refusal.OfField("outlet-unknown", "outletId", "未找到该排放口，请从列表中选择。");
         if (book.InstrumentsOn(duties.Outlet.Medium, day) is not { } rule)
             return Refusal.Of("control-rule", "该日期没有校准校验规则，不能登记。");
         var figures = QualityCheck.CollectFigures(request.ZeroDrift, request.SpanDrift, request.RelativeError);
@@ -49,7 +49,7 @@ internal sealed class EnterCheck(MonitoringDb db, ISources sources, Rulebook boo
             return fault;
         var attached = (request.FileIds ?? []).Distinct().ToList();
         if ((await files.Find(attached, ct)).Count != attached.Count)
-            return Refusal.OfField("file-missing", "fileIds", "有附件没有找到，请重新上传后再提交。");
+            return Refusal.OfField("file-missing", "fileIds", "部分附件未找到，请重新上传后再提交。");
         if (
             await db.Set<QualityCheck>()
                 .AnyAsync(
@@ -62,7 +62,7 @@ internal sealed class EnterCheck(MonitoringDb db, ISources sources, Rulebook boo
                     ct
                 )
         )
-            return Refusal.OfField("check-twice", "madeOn", "这个因子在同一时间的同类记录已经登记，不用重复登记。");
+            return Refusal.OfField("check-twice", "madeOn", "该因子在同一时间的同类记录已经登记，无需重复登记。");
         var byEnterprise = db.Caller.EnterpriseId is not null;
         var (result, say) = rule.EvaluateCheck(new("", request.Kind, request.Factor, BeijingTime.ClockOf(request.MadeOn), figures));
         var check = new QualityCheck
@@ -134,11 +134,11 @@ internal sealed class EnterCheck(MonitoringDb db, ISources sources, Rulebook boo
     )
     {
         if (duties.Factors.All(factor => factor.Code != request.Factor))
-            return Refusal.OfField("check-factor", "factor", "该排放口没有登记这个因子，请从列表中选择。");
+            return Refusal.OfField("check-factor", "factor", "该排放口未登记该因子，请从列表中选择。");
         if (!Enum.IsDefined(request.Kind))
-            return Refusal.OfField("check-kind", "kind", "请选择校准（标样核查）或者校验（比对）。");
+            return Refusal.OfField("check-kind", "kind", "请选择校准（标样核查）或校验（比对）。");
         if (request.MadeOn > now)
-            return Refusal.OfField("check-future", "madeOn", "时间不能晚于现在。");
+            return Refusal.OfField("check-future", "madeOn", "时间不能晚于当前时间。");
         if (request.MadeOn < now.AddDays(-MaxDaysBack))
             return Refusal.OfField("check-old", "madeOn", $"只登记最近{MaxDaysBack}天内的记录。");
         if (FormFields.Validate(request) is { } invalid)

@@ -68,7 +68,7 @@ internal sealed class Dictionaries(LawInForce law, IDivisions divisions, CallerC
             "行政区划",
             CodeKeeper.Nation,
             "国家统计局统计用区划代码（2023年），只列本岗位的辖区",
-            "代码随程序升级。名称与本地习惯不同的，由系统管理员在设置 Registry:DivisionNames 里改名。",
+            "代码随程序升级。名称与本地习惯不同的，由系统管理员在设置 Registry:DivisionNames 中改名。",
             Digest: null,
             [.. areas.Select(area => new CodeWord(area.Code, area.Name, area.Parent is { } above ? divisions.NameOf(above) : null))]
         );
@@ -82,7 +82,7 @@ internal sealed class Dictionaries(LawInForce law, IDivisions divisions, CallerC
             "行业类别",
             CodeKeeper.Nation,
             "《国民经济行业分类》（GB/T 4754-2017）及第1号修改单",
-            "随程序升级，本单位不能修改。需要自己的分类时，给企业加标签。",
+            "随程序升级，本单位不能修改。如需自定义分类，请为企业添加标签。",
             Digest: null,
             [.. divisions.IndustryCodes.Select(code => new CodeWord(code, divisions.IndustryName(code), Note: null))]
         );
@@ -95,7 +95,7 @@ internal sealed class Dictionaries(LawInForce law, IDivisions divisions, CallerC
             "违法行为",
             CodeKeeper.Bureau,
             "案由目录，各条的处罚依据见说明",
-            "在“案由库”增加或者更正，经另一人确认后生效。",
+            "在“案由库”增加或更正，经另一人确认后生效。",
             rows is [var first, ..] ? first.Rule.Digest : null,
             [.. rows.GroupBy(row => row.Code, (_, same) => same.MinBy(row => row.Rank)!).Select(row => new CodeWord(row.Code, row.Name, row.PenaltyArticle))]
         );
@@ -110,7 +110,7 @@ internal sealed class Dictionaries(LawInForce law, IDivisions divisions, CallerC
             .Select(line => new CodeWord($"{line!["code"]}", $"{line["name_zh"] ?? line["name"]}", line[list.Note]?.ToString()))
             .GroupBy(word => word.Code, (_, same) => same.Last());
         var changeAdvice =
-            $"照现行的规则文件写一份施行日期更晚的，放入本地规则目录（设置 Law:LocalFolder）的 {list.Kind}/ 下，重启后生效。已经用过的代码不要删除。";
+            $"参照现行规则文件编写一份施行日期更晚的文件，放入本地规则目录（设置 Law:LocalFolder）的 {list.Kind}/ 下，重启后生效。已经用过的代码不要删除。";
         return new(
             $"{list.Kind}-{list.Field}",
             list.Name,

@@ -50,7 +50,7 @@ internal sealed class NeededRules(MonitoringDb db, Rulebook book, ISources sourc
         if (waiting.Count > 0)
             lacks.Add(
                 new(
-                    $"{waiting.Count}项规则还没有经法制审核确认",
+                    $"{waiting.Count}项规则尚未经法制审核确认",
                     "超标案件的判定依据这几项规则；法制审核确认之前，不能制作事先告知书；其中的排放标准确认之前，不下发超标督办单。",
                     "核对并确认",
                     "/rules/needed",
@@ -65,7 +65,7 @@ internal sealed class NeededRules(MonitoringDb db, Rulebook book, ISources sourc
             lacks.Add(
                 new(
                     $"{drafts}份导入的规则在等第二人核对",
-                    "另一人核对原文并施行之后，它们才生效。",
+                    "另一人核对原文并施行之后方可生效。",
                     "核对并施行",
                     "/rule-drafts?state=draft",
                     Permission.ConfirmRules

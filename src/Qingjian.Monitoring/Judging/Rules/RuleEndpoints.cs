@@ -98,7 +98,7 @@ internal static class RuleEndpoints
         ["confirmedAt"] = new("确认时间") { EmptyText = "未确认" },
         ["confirmedSource"] = new("核对所用原文", 34),
         ["confirmedNote"] = new("核对结论", 40),
-        ["digest"] = new("摘要（SHA-256）", 66),
+        ["digest"] = new("校验值（SHA-256）", 66),
     };
 
     public static void Map(IEndpointRouteBuilder app)
@@ -221,7 +221,7 @@ internal static class RuleEndpoints
         var before = await db.Confirmations.FindAsync([digest], ct);
         if (before?.HasLapsed(book) == false)
             return Refusal
-                .Of("already-confirmed", $"“{rule.Title}”已由{before.PersonName}于{BeijingTime.ClockOf(before.ConfirmedAt):yyyy-MM-dd}确认，不需要再次确认。")
+                .Of("already-confirmed", $"“{rule.Title}”已由{before.PersonName}于{BeijingTime.ClockOf(before.ConfirmedAt):yyyy-MM-dd}确认，无需再次确认。")
                 .WithStatus(StatusCodes.Status409Conflict);
         var caller = db.Caller;
         if (before is not null)

@@ -98,7 +98,7 @@ internal sealed class JudgeSpans(MonitoringDb db, SpanVerdicts spans, SpansDue d
                 continue;
             var record = Record(each, at);
             if (before is not null)
-                (before.SupersededAt, before.SupersededBy, before.SupersededWhy) = (db.Now, record.Id, "数据、标记或者判定有变化，重新统计");
+                (before.SupersededAt, before.SupersededBy, before.SupersededWhy) = (db.Now, record.Id, "数据、标记或判定有变化，重新统计");
             db.Verdicts.Add(record);
             digests.Add(record.Digest);
             if (supervision?.TriggerOf(each.Verdict) is { } trigger)
@@ -106,7 +106,7 @@ internal sealed class JudgeSpans(MonitoringDb db, SpanVerdicts spans, SpansDue d
         }
         foreach (var before in storedVerdicts.Values)
         {
-            (before.SupersededAt, before.SupersededWhy) = (db.Now, "数据、标记或者判定有变化，重新统计后不再达到");
+            (before.SupersededAt, before.SupersededWhy) = (db.Now, "数据、标记或判定有变化，重新统计后不再达到");
             audit.Publish(new ExceedanceEnded(before.OutletId, before.Factor, before.StartAt, "重新统计后不再达到", before.Id));
             supersededCount++;
         }

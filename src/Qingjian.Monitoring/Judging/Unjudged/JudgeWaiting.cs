@@ -91,7 +91,7 @@ internal sealed class JudgeWaiting(
         foreach (var day in days.GroupBy(each => each.Day).OrderBy(day => day.Key))
             await write.Write(
                 await judge.Judge([.. day.Select(each => new JudgeDays.DayToJudge(each.Outlet, day.Key, hours, day.Key <= lastClosedDay))], ct),
-                "登记因子或者限值后补判",
+                "登记因子或限值后补判",
                 [],
                 ct
             );

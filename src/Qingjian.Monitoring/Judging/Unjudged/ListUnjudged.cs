@@ -54,7 +54,7 @@ internal static class ListUnjudged
         ["enterpriseName"] = new("企业", 31),
         ["name"] = new("排放口", 21),
         ["reason"] = new("原因") { FormatAs = CellKind.State },
-        ["factors"] = new("没有判定的因子", 26),
+        ["factors"] = new("未判定的因子", 26),
         ["firstDay"] = new("最早的数据"),
         ["lastDay"] = new("最近的数据"),
         ["waivedWhy"] = new("不需判定的理由", r => r.WaivedBy is null ? null : $"{r.WaivedWhy}（{r.WaivedBy}）", 21),
@@ -66,7 +66,7 @@ internal static class ListUnjudged
     /// <param name="count">How many.</param>
     /// <param name="area">The rest of the query: empty, or <c>&amp;division=…</c>.</param>
     public static Figure BuildFigure(int count, string area) =>
-        new("未判定", count, "个", "收到了小时值，因为缺少因子、标准或者限值而没有判定的排放口", OpenPath + area);
+        new("未判定", count, "个", "收到了小时值，因缺少因子、标准或限值而未判定的排放口", OpenPath + area);
 
     /// <summary>Converts a subject to its row.</summary>
     public static Row ToRow(UnjudgedSubject one)

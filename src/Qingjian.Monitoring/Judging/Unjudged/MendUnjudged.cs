@@ -14,7 +14,7 @@ internal static class MendUnjudged
     /// <param name="Reason">Why their values need no judging.</param>
     internal sealed record Waiver(
         IReadOnlyList<string> Ids,
-        [FormField("理由", MaxLength = 500, Example = "例如：排污许可证对该因子没有规定限值")] string Reason
+        [FormField("理由", MaxLength = 500, Example = "例如：排污许可证对该因子未规定限值")] string Reason
     );
 
     /// <param name="Outlets">Rows that changed.</param>
@@ -33,7 +33,7 @@ internal static class MendUnjudged
         if (!(await LoadSubjects(request.Ids, find, ct)).Try(out var subjects, out var why))
             return why;
         if (await take.Register(subjects, confirmed: true, ct) is not (> 0 and var outlets))
-            return Refusal.Of("unjudged-no-factor", "所选排放口没有已有限值、等待登记的因子；请先指定执行标准或者登记限值。");
+            return Refusal.Of("unjudged-no-factor", "所选排放口没有已有限值、等待登记的因子；请先指定执行标准或登记限值。");
         return new Mended(outlets);
     }
 
@@ -74,7 +74,7 @@ internal static class MendUnjudged
             );
         }
         if (audits.Count == 0)
-            return Refusal.Of("unjudged-done", "所选的行已经这样处理过了，请刷新页面。");
+            return Refusal.Of("unjudged-done", "所选的行已作此处理，请刷新页面。");
         await db.CommitAll(audits, ct);
         return new Mended(audits.Count);
     }
@@ -82,5 +82,5 @@ internal static class MendUnjudged
     private static async Task<Outcome<List<UnjudgedSubject>>> LoadSubjects(IReadOnlyList<string> ids, FindUnjudged find, CancellationToken ct) =>
         ids.Count is 0 or > MaxRows ? Refusal.OfField("unjudged-count", "ids", $"请选择1至{MaxRows}行。")
         : await find.ListSubjects(ids, ct) is [_, ..] found ? found
-        : Refusal.Of("unjudged-gone", "所选的行已经不在未判定的数据里，请刷新页面。");
+        : Refusal.Of("unjudged-gone", "所选的行已经不在未判定的数据中，请刷新页面。");
 }

@@ -23,10 +23,10 @@ internal sealed class OutletsOpening(ISources sources, IStations stations, IRead
         if (loggers.Count == 0)
             lacks.Add(
                 (await sources.AllOutlets(ct)).Count == 0
-                    ? new("还没有排放口", "排放口和它的执行标准决定数据按什么限值判定。", "导入排放口", "/sources/import?kind=outlets", Permission.EditSources)
+                    ? new("尚无排放口", "排放口及其执行标准决定判定所用的限值。", "导入排放口", "/sources/import?kind=outlets", Permission.EditSources)
                     : new(
-                        "排放口还没有数采仪",
-                        "登记了设备标识MN，平台才接收它的数据。",
+                        "排放口尚无数采仪",
+                        "登记设备标识MN后，平台方可接收其数据。",
                         "导入监测设备",
                         "/sources/import?kind=monitors",
                         Permission.ManageMonitors
@@ -36,13 +36,13 @@ internal sealed class OutletsOpening(ISources sources, IStations stations, IRead
             lacks.Add(
                 new(
                     $"{loggers.Count - connected.Count} 个排放口没有数据",
-                    $"最近{Marks.JudgeMarking.ConnectedDays}天没有收到小时值；请企业把数采仪的上传地址改为本平台，并核对MN和密码。",
+                    $"最近{Marks.JudgeMarking.ConnectedDays}天未收到小时值；请企业将数采仪的上传地址改为本平台，并核对MN和密码。",
                     "查看数采仪链路",
                     "/links",
                     Permission.ManageMonitors
                 )
             );
-        var summary = loggers.Count == 0 ? "" : $"{connected.Count} 个已联网，{judged} 个正常判定，{unjudged.Count} 个有数据没有判定";
+        var summary = loggers.Count == 0 ? "" : $"{connected.Count} 个已联网，{judged} 个正常判定，{unjudged.Count} 个有数据未判定";
         var path = loggers.Count == 0 ? "/sources/import?kind=outlets" : "/readings/latest";
         return [new(OpeningStep.Outlets, judged, loggers.Count, "个排放口", summary, path, Permission.EditSources, lacks)];
 
@@ -58,8 +58,8 @@ internal sealed class OutletsOpening(ISources sources, IStations stations, IRead
 
     private static OpeningLack DescribeLack(UnjudgedReason reason, int count) =>
         new(
-            $"{count} 个排放口的数据没有判定：{reason.InChinese()}",
-            "没有判定的数据即使超标也不会下发督办；补齐以后，已经收到的小时值会自动补判。",
+            $"{count} 个排放口的数据未判定：{reason.InChinese()}",
+            "未判定的数据即使超标也不会下发督办；补齐以后，已经收到的小时值会自动补判。",
             reason == UnjudgedReason.Waiting ? "查看进度" : UnjudgedInbox.StepOf(reason),
             $"{ListUnjudged.OpenPath}&reason={new EnumParameter<UnjudgedReason>(reason)}",
             Permission.EditSources

@@ -6,7 +6,7 @@ namespace Qingjian.Monitoring.Judging.Unjudged;
 /// <summary>Why hour values are not judged; the reason that is easiest to fix comes first.</summary>
 internal enum UnjudgedReason
 {
-    [Label("因子没有登记", Tone.Near)]
+    [Label("因子未登记", Tone.Near)]
     NoFactor,
 
     [Label("没有执行标准", Tone.Near)]
@@ -18,7 +18,7 @@ internal enum UnjudgedReason
     [Label("没有限值", Tone.Near)]
     NoLimit,
 
-    [Label("没有绑定排放口", Tone.Near)]
+    [Label("未绑定排放口", Tone.Near)]
     NoOutlet,
 
     /// <summary>Factor and limit are known by now.</summary>

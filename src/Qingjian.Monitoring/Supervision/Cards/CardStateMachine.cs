@@ -50,5 +50,5 @@ internal static class CardStateMachine
         .UserAction<VerifyCorrection, Request>("verify", "核查解除", Permission.CheckOrders, From(Published).To(Released));
 
     private static Refusal? CheckNotPreview(this Card card) =>
-        card.Preview ? Refusal.Of("card-preview", "季度还没有结束，预测算的结果只供查看；季度结束后请重新测算再审定。") : null;
+        card.Preview ? Refusal.Of("card-preview", "季度尚未结束，预测算的结果只供查看；季度结束后请重新测算再审定。") : null;
 }

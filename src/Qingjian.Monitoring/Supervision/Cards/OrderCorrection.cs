@@ -15,7 +15,7 @@ internal sealed class OrderCorrection(Rulebook book) : EntityAction<Card, CardSt
         if ((request.Due ?? (book.CardsOn(work.Today) is { } rule ? work.Today.AddDays(rule.CorrectionDays) : null)) is not { } due)
             return Refusal.OfField("due-missing", "due", "当日没有施行中的黄红牌规则，请填写整改期限。");
         if (due <= work.Today)
-            return Refusal.OfField("due-passed", "due", "整改期限要晚于今天。");
+            return Refusal.OfField("due-passed", "due", "整改期限须晚于今天。");
         if (request.Restrict is { } measure && ApplyRestriction(card, measure, request.LimitShare, due, work) is { } refused)
             return refused;
         (card.Measure, card.CorrectionDue) = (work.Audit.Reason, due);
@@ -34,9 +34,9 @@ internal sealed class OrderCorrection(Rulebook book) : EntityAction<Card, CardSt
     private Refusal? ApplyRestriction(Card card, ControlMeasure measure, decimal? share, DateOnly due, UnitOfWork work)
     {
         if (card.Restricted)
-            return Refusal.OfField("card-restricted", "restrict", "已经随这张牌下达过停限产指令；要调整请先解除原指令，再在停限产页面另行下达。");
+            return Refusal.OfField("card-restricted", "restrict", "已经随该黄红牌下达停限产指令；如需调整，请先解除原指令，再在停限产页面另行下达。");
         if (!Enum.IsDefined(measure) || (measure == ControlMeasure.Limit && share is not (> 0 and < 1)))
-            return Refusal.OfField("control-limit", "limitShare", "限制生产要写明允许的生产负荷，大于0、小于100%。");
+            return Refusal.OfField("control-limit", "limitShare", "限制生产须填写允许的生产负荷，大于0、小于100%。");
         if (book.ElectricityOn(work.Today)?.LongestOrderDays is { } max && due >= work.Today.AddDays(max))
             return Refusal.OfField("due-passed", "due", $"停限产最长{max}天，请缩短整改期限。");
         card.Restricted = true;

@@ -9,7 +9,7 @@ namespace Qingjian.Monitoring.Supervision.Cards;
 /// <summary>季度测算: finds the yellow and red candidates of a quarter. The numbers of every candidate are kept with every day they come from.</summary>
 internal static class RunQuarter
 {
-    private const string LostHoursNote = "本年有小时数据因平台中断而缺失，不是企业的原因；有效日均值可能因此偏少，年排放量可能含替代值，审定前请核对";
+    private const string LostHoursNote = "本年有小时数据因平台中断而缺失，非企业原因；有效日均值可能因此偏少，年排放量可能含替代值，审定前请核对";
 
     internal sealed record Request(
         [FormField("年份", Min = 2015, Max = 2100, Code = "quarter")] int Year,
@@ -35,9 +35,9 @@ internal static class RunQuarter
         var first = new DateOnly(request.Year, request.Quarter * 3 - 2, 1);
         var end = first.AddMonths(3).AddDays(-1);
         if (first > today)
-            return Refusal.OfField("quarter-ahead", "quarter", "这个季度还没有开始，没有可测算的数据。");
+            return Refusal.OfField("quarter-ahead", "quarter", "该季度尚未开始，没有可测算的数据。");
         if (book.CardsOn(end, LawPlaces.AppliesIn(db.Caller.DivisionCode)) is not { } rule)
-            return Refusal.Of("no-rule-on-day", $"{end:yyyy-MM-dd}本地没有施行中的黄红牌办法。本地有这项制度的，请到“系统管理 › 法规和规则 › 本地规则”导入。");
+            return Refusal.Of("no-rule-on-day", $"{end:yyyy-MM-dd}本地没有施行中的黄红牌办法。如本地有该项制度，请到“系统管理 › 法规和规则 › 本地规则”导入。");
         var earlierCards = await db.Set<Card>().Where(card => card.Year == request.Year && card.Quarter == request.Quarter).ToListAsync(ct);
         if (earlierCards.Any(card => card.State is CardState.Approved or CardState.Published or CardState.Released))
             return Refusal

@@ -6,7 +6,7 @@ namespace Qingjian.Monitoring.Supervision.Cards;
 internal sealed class VerifyCorrection : EntityAction<Card, CardStateMachine.Request>
 {
     public override Task<Refusal?> Guard(Card entity, UnitOfWork work) =>
-        Task.FromResult(entity.CorrectionDue is null ? Refusal.Of("not-ordered", "还没有责令限期整改，不能核查解除。") : null);
+        Task.FromResult(entity.CorrectionDue is null ? Refusal.Of("not-ordered", "尚未责令限期整改，不能核查解除。") : null);
 
     public override Task<Refusal?> Execute(Card entity, CardStateMachine.Request request, UnitOfWork work)
     {

@@ -36,7 +36,7 @@ internal static class AnswerAlarm
         string OutletId
     );
 
-    private static readonly ListDefinition<DutyAlarm, Row> Definition = new("值守警情", Permission.ReadDuty, ("duty.alarm.export", "list", "duty"), Rows)
+    private static readonly ListDefinition<DutyAlarm, Row> Definition = new("值守报警", Permission.ReadDuty, ("duty.alarm.export", "list", "duty"), Rows)
     {
         Topic = "duty",
         SearchTexts = [a => a.EnterpriseName, a => a.Title, a => a.Note],
@@ -53,7 +53,7 @@ internal static class AnswerAlarm
         Tabs = new() { { "open", "未处置", a => a.AcknowledgedAt == null }, { "answered", "已处置", a => a.AcknowledgedAt != null } },
         ["position"] = new("序号", 8),
         ["enterpriseName"] = new("企业", 29),
-        ["title"] = new("警情", 27),
+        ["title"] = new("报警", 27),
         ["times"] = new("次数", 11),
         ["colour"] = new("级别", r => AlarmColours.ToLabel(r.Colour) ?? new ColouredLabel("蓝色", Tone.Blue), 11) { FormatAs = CellKind.State },
         ["sentence"] = new("说明", 60),
@@ -66,8 +66,8 @@ internal static class AnswerAlarm
     public static void Map(RouteGroupBuilder alarms)
     {
         Definition.Map(alarms);
-        alarms.MapPost("/{id}/acknowledge", Handle).Requires(Permission.StandDuty).WithSummary("处置一条警情");
-        alarms.MapPost("/acknowledge", HandleMany).Requires(Permission.StandDuty).WithSummary("批量处置警情");
+        alarms.MapPost("/{id}/acknowledge", Handle).Requires(Permission.StandDuty).WithSummary("处置一条报警");
+        alarms.MapPost("/acknowledge", HandleMany).Requires(Permission.StandDuty).WithSummary("批量处置报警");
     }
 
     [Signals("duty")]
@@ -78,7 +78,7 @@ internal static class AnswerAlarm
     private static async Task<Outcome<Outcomes>> HandleMany([Validated] BatchRequest request, MonitoringDb db, CancellationToken ct)
     {
         if (request.Ids.Count is 0 or > MaxBatch)
-            return Refusal.OfField("alarms-chosen", "ids", $"请选择要处置的警情，一次最多{MaxBatch}条。");
+            return Refusal.OfField("alarms-chosen", "ids", $"请选择要处置的报警，一次最多{MaxBatch}条。");
         var refused = new List<string>();
         var alarms = await db.Alarms.Where(a => request.Ids.Contains(a.Id)).OrderBy(a => a.Position).ToListAsync(ct);
         foreach (var alarm in alarms)
@@ -94,7 +94,7 @@ internal static class AnswerAlarm
             return why;
         (alarm.AcknowledgedAt, alarm.AcknowledgedById, alarm.AcknowledgedBy, alarm.Note) = (now, me, db.Caller.Name, note.Trim());
         await db.Commit(
-            new AuditRecord("duty.acknowledge", "duty-alarm", alarm.Id, $"处置警情：{alarm.EnterpriseName} {alarm.Title}") { Reason = alarm.Note },
+            new AuditRecord("duty.acknowledge", "duty-alarm", alarm.Id, $"处置报警：{alarm.EnterpriseName} {alarm.Title}") { Reason = alarm.Note },
             ct
         );
         return null;
@@ -104,15 +104,15 @@ internal static class AnswerAlarm
     internal static Refusal? CheckCanAnswer(DutyAlarm alarm, IReadOnlyList<DutyShift> currentShifts, string personId)
     {
         if (alarm.AcknowledgedAt is not null)
-            return Refusal.Of("alarm-answered", $"这条警情已由{alarm.AcknowledgedBy}处置。");
+            return Refusal.Of("alarm-answered", $"该条报警已由{alarm.AcknowledgedBy}处置。");
         var areaShifts = currentShifts.Where(shift => alarm.Division.StartsWith(shift.Area, StringComparison.Ordinal)).ToList();
         if (areaShifts.Any(shift => shift.Has(personId)))
             return null;
         return Refusal.Of(
             "not-on-duty",
             areaShifts.Count == 0
-                ? "现在没有排班，警情由值班人员处置；请先在值班表里排班。"
-                : $"警情由在班人员处置，现在在班的是{string.Join("、", areaShifts.SelectMany(shift => shift.People).Select(each => each.Name).Distinct())}。"
+                ? "当前未排班，报警由值班人员处置；请先在值班表中排班。"
+                : $"报警由在班人员处置，当前在班人员为{string.Join("、", areaShifts.SelectMany(shift => shift.People).Select(each => each.Name).Distinct())}。"
         );
     }
 

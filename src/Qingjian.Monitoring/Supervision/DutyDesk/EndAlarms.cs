@@ -22,8 +22,8 @@ internal sealed class EndAlarms(MonitoringDb db, LiveSignals live) : IHandle<Ord
                 continue;
             alarm.AwaitedOrders = string.Join('\n', awaited);
             if (awaited.Count == 0)
-                (alarm.AcknowledgedAt, alarm.AcknowledgedBy, alarm.Note) = (db.Now, "系统", $"{message.Sentence}，警情随之结束。");
-            var title = awaited.Count == 0 ? "警情随督办单结束" : "警情的部分督办单已处理";
+                (alarm.AcknowledgedAt, alarm.AcknowledgedBy, alarm.Note) = (db.Now, "系统", $"{message.Sentence}，报警随之结束。");
+            var title = awaited.Count == 0 ? "报警随督办单结束" : "报警的部分督办单已处理";
             audits.Add(new("duty.alarm.decided", "duty-alarm", alarm.Id, $"{title}：{alarm.EnterpriseName} {alarm.Title}") { Rows = [alarm] });
         }
         if (audits.Count == 0)

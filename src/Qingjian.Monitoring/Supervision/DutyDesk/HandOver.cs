@@ -13,7 +13,7 @@ internal static class HandOver
             "本班情况",
             MaxLength = 4000,
             Code = "note-missing",
-            Example = "例如：夜间两家企业超标，均已通知；3号数采仪断线待恢复。没有特别情况请写“无异常”。"
+            Example = "例如：夜间两家企业超标，均已通知；3号数采仪断线待恢复。没有特别情况请填写“无异常”。"
         )]
             string Note
     );
@@ -54,7 +54,7 @@ internal static class HandOver
         ["shiftName"] = new("班次", 13),
         ["fromAt"] = new("开始"),
         ["toAt"] = new("结束"),
-        ["handled"] = new("处置警情（条）"),
+        ["handled"] = new("处置报警（条）"),
         ["open"] = new("移交事项（项）", r => r.OpenItems.Count) { FormatAs = CellKind.Number },
         ["note"] = new("交班记录", 31),
         ["givenBy"] = new("交班人", 14),
@@ -165,7 +165,7 @@ internal static class HandOver
             return Refusal.Of("handed-over", "本班已经交班，等待接班人签收。");
         if (!shift.Has(personId))
             return Refusal.Of("not-your-shift", "只有本班的值班人员可以交班。");
-        return now < shift.FromAt ? Refusal.Of("shift-not-begun", "这个班次还没有开始。") : null;
+        return now < shift.FromAt ? Refusal.Of("shift-not-begun", "该班次尚未开始。") : null;
     }
 
     /// <summary>Pure: returns why this person cannot take over, or null. The person who handed over cannot also take over.</summary>
@@ -180,8 +180,8 @@ internal static class HandOver
             : Refusal.Of(
                 "not-next-shift",
                 next is null
-                    ? "下一班还没有排班，请先排班再接班。"
-                    : $"下一班（{next.Name}）的值班人员是{string.Join("、", next.People.Select(each => each.Name))}，由他们接班。"
+                    ? "下一班尚未排班，请先排班再接班。"
+                    : $"下一班（{next.Name}）的值班人员是{string.Join("、", next.People.Select(each => each.Name))}，应由其接班。"
             );
     }
 
@@ -202,7 +202,7 @@ internal static class HandOver
             .ToListAsync(ct);
         return
         [
-            .. alarms.Select(a => new OpenItem("警情", $"{a.EnterpriseName} {a.Title}", a.Path)),
+            .. alarms.Select(a => new OpenItem("报警", $"{a.EnterpriseName} {a.Title}", a.Path)),
             .. orders.Select(o => new OpenItem("逾期督办", $"{o.Number} {o.EnterpriseName}", $"/orders/{o.Id}")),
         ];
     }

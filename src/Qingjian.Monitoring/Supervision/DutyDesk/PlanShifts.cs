@@ -23,9 +23,9 @@ internal static class PlanShifts
     )
     {
         if (to < from || to.DayNumber - from.DayNumber >= MaxDays)
-            return Refusal.OfField("roster-days", "to", $"起止日期须先后正确，一次最多排{MaxDays}天。");
+            return Refusal.OfField("roster-days", "to", $"起始日期不得晚于截止日期，一次最多排{MaxDays}天。");
         if (turns.Count is 0 or > 6 || turns.Any(turn => turn.Hours is < 1 or > 24 || turn.Name.Trim().Length is 0 or > 20))
-            return Refusal.OfField("roster-turns", "turns", "请写明1到6个班次，每班有名称，长1到24小时。");
+            return Refusal.OfField("roster-turns", "turns", "请填写1到6个班次，每班须有名称，时长1到24小时。");
         for (var at = 0; at < turns.Count; at++)
         {
             var next = turns[(at + 1) % turns.Count];
@@ -37,13 +37,13 @@ internal static class PlanShifts
                 );
         }
         if (turns.Sum(turn => turn.Hours) != 24)
-            return Refusal.OfField("roster-gap", "turns", "各班次合起来须是24小时。");
+            return Refusal.OfField("roster-gap", "turns", "各班次合计须为24小时。");
         if (perShift < 1 || people.Count < perShift)
-            return Refusal.OfField("roster-people", "people", "值班人员不够一个班次的人数。");
+            return Refusal.OfField("roster-people", "people", "值班人员不足一个班次的人数。");
         if (people.DistinctBy(person => person.PersonId).Count() != people.Count)
             return Refusal.OfField("roster-people", "people", "值班人员有重复，请核对。");
         if (turns.Count > 1 && people.Count < 2 * perShift)
-            return Refusal.OfField("roster-rest", "people", $"连续两班不能是同一人，至少要{2 * perShift}人轮换。");
+            return Refusal.OfField("roster-rest", "people", $"连续两班不能是同一人，至少需{2 * perShift}人轮换。");
 
         var planned = new List<Planned>();
         var nextPerson = 0;

@@ -181,7 +181,7 @@ internal sealed class RaiseAlarm(
         if (open.Find(a => a.OutletId == outlet.Id && (ValueKinds.Contains(kind) ? ValueKinds.Contains(a.Kind) : a.Title == cause.Title)) is { } sameEvent)
         {
             ExtendAlarm(sameEvent, cause);
-            var title = cause.JudgedAgain ? "警情的数据已重新判定" : $"警情再次发生（第{sameEvent.Times}次）";
+            var title = cause.JudgedAgain ? "报警的数据已重新判定" : $"报警再次发生（第{sameEvent.Times}次）";
             return new("duty.alarm.again", "duty-alarm", sameEvent.Id, $"{title}：{outlet.EnterpriseName} {cause.Title}") { Rows = [sameEvent] };
         }
         var alarm = new DutyAlarm
@@ -203,7 +203,7 @@ internal sealed class RaiseAlarm(
         };
         db.Alarms.Add(alarm);
         open.Add(alarm);
-        return new("duty.alarm", "duty-alarm", alarm.Id, $"警情：{outlet.EnterpriseName} {cause.Title}") { Rows = [alarm] };
+        return new("duty.alarm", "duty-alarm", alarm.Id, $"报警：{outlet.EnterpriseName} {cause.Title}") { Rows = [alarm] };
     }
 
     private static void ExtendAlarm(DutyAlarm open, Cause cause)
@@ -220,7 +220,7 @@ internal sealed class RaiseAlarm(
 }
 
 /// <summary>Notifies subscribers of an alarm that the 24-hour watch has left unanswered for too long.</summary>
-[Job("无人处置的警情外发")]
+[Job("无人处置的报警外发")]
 internal sealed class TellUnattended(MonitoringDb db, IOptions<DutyOptions> options) : IRecurringJob
 {
     public async Task Run(CancellationToken ct)
@@ -240,8 +240,8 @@ internal sealed class TellUnattended(MonitoringDb db, IOptions<DutyOptions> opti
                     "duty.unattended",
                     "duty-alarm",
                     alarm.Id,
-                    $"警情{options.Value.UnattendedMinutes}分钟无人处置：{alarm.EnterpriseName} {alarm.Title}"
-                ).Publish(new OutsideNotice("duty.unattended", alarm.Colour, $"警情{alarm.Position}", alarm.Division, alarm.EnterpriseId, ["county", "city"])),
+                    $"报警{options.Value.UnattendedMinutes}分钟无人处置：{alarm.EnterpriseName} {alarm.Title}"
+                ).Publish(new OutsideNotice("duty.unattended", alarm.Colour, $"报警{alarm.Position}", alarm.Division, alarm.EnterpriseId, ["county", "city"])),
                 ct
             );
         }

@@ -53,7 +53,7 @@ internal static class RosterActions
         {
             // The parser takes 24:00 for 00:00, which would begin the shift a day early.
             if (turn.Start == "24:00" || !TimeOnly.TryParseExact(turn.Start, "HH:mm", CultureInfo.InvariantCulture, DateTimeStyles.None, out var start))
-                return Refusal.OfField("roster-turns", "turns", "班次的开始时间请写成 08:00 这样的时间。");
+                return Refusal.OfField("roster-turns", "turns", "班次的开始时间请按 08:00 的格式填写。");
             turns.Add(new(turn.Name, start, turn.Hours));
         }
         if (!PlanShifts.Plan(request.From, request.To, turns, people, request.PerShift).Try(out var planned, out why))
@@ -69,7 +69,7 @@ internal static class RosterActions
             return Refusal.OfField(
                 "roster-overlap",
                 "from",
-                $"{BeijingTime.ClockOf(overlapping.FromAt):M月d日HH:mm}起已有班次（{overlapping.Name}），请从没有排班的日子开始，或者逐班修改。"
+                $"{BeijingTime.ClockOf(overlapping.FromAt):M月d日HH:mm}起已有班次（{overlapping.Name}），请从未排班的日期开始，或逐班修改。"
             );
         db.Shifts.AddRange(planned.Select(shift => ToDutyShift(organisation, shift, db.Caller.Name, db.Now)));
         await db.Commit(
@@ -111,7 +111,7 @@ internal static class RosterActions
     )
     {
         if (shift.ToAt <= db.Now)
-            return Refusal.Of("shift-over", "这个班次已经结束，不能再改。");
+            return Refusal.Of("shift-over", "该班次已经结束，不能再改。");
         if (!(await LoadPeople(request.PersonIds, BeijingTime.DayOf(shift.FromAt), officers, ct)).Try(out var people, out var why))
             return why;
         var before = string.Join("、", shift.People.Select(each => each.Name));
@@ -137,7 +137,7 @@ internal static class RosterActions
         foreach (var id in ids)
         {
             if (await officers.FindPerson(id, ct) is not { } person)
-                return Refusal.OfField("person-unknown", "personIds", "值班人员里有不在册的人，请重新选择。");
+                return Refusal.OfField("person-unknown", "personIds", "值班人员中有不在册人员，请重新选择。");
             if (person.LeftOn is { } left && left < last)
                 return Refusal.OfField("person-left", "personIds", $"{person.Name}的离岗日期是{BeijingTime.InChinese(left)}，此后不能排班，请另选人员。");
             people.Add(new(person.PersonId, person.Name));

@@ -49,11 +49,11 @@ internal sealed class FiguresForPublic(GatherLatest latest, AmountRows amounts, 
                         row switch
                         {
                             { State: LatestState.NoLimit } => "小时值没有可比较的限值",
-                            { State: LatestState.Unjudged } => "有的监测数据还没有判定",
+                            { State: LatestState.Unjudged } => "部分监测数据尚未判定",
                             { Values.Count: > 0 } => null,
                             { State: LatestState.Stopped } => closed ? "关闭" : "停产",
                             { At: not null } => "此后的小时数据尚未收到",
-                            _ => "这段时间没有数据",
+                            _ => "该时段没有数据",
                         },
                         [
                             .. row
@@ -132,7 +132,7 @@ internal sealed class FiguresForPublic(GatherLatest latest, AmountRows amounts, 
             if (exceedances[day].Any())
                 return new(day, "over", Excess.DescribeWorst(exceedances[day]));
             if (unjudged.Exists(row => row.FirstDay <= day && day <= row.LastDay))
-                return new(day, "none", "有的监测数据还没有判定");
+                return new(day, "none", "部分监测数据尚未判定");
             // Most waste gas has hourly limits only, and so no verdict on its day.
             var dayJudged = days[day].Select(each => (each.OutletId, each.Factor)).ToHashSet();
             var factors = days[day].Concat(hours[day].Where(each => !dayJudged.Contains((each.OutletId, each.Factor)))).ToList();

@@ -253,7 +253,7 @@ internal sealed class GatherLatest(
         var line =
             states.TrueForAll(state => state == LinkState.Never) ? "数采仪从未联网"
             : states.TrueForAll(state => state is LinkState.Silent or LinkState.Never) ? "数采仪离线"
-            : "数采仪在线，没有上传";
+            : "数采仪在线，未上传";
         if (shared.Marks[outletId].FirstOrDefault() is { } mark)
             return $"{line}，企业已标记{mark}";
         return open?.Trigger is "silence" or "data_missing" or "unmarked_gap" ? $"{line}，已下发督办单" : line;

@@ -6,7 +6,7 @@ namespace Qingjian.Monitoring.Supervision.Latest;
 internal enum LatestState
 {
     /// <summary>A value is above its limit. The verdict decides whether that is a violation: for waste water and incinerators only the day counts.</summary>
-    [Label("超限", Tone.Bad)]
+    [Label("高于限值", Tone.Bad)]
     Over,
 
     /// <summary>A value has come to four fifths of its limit.</summary>

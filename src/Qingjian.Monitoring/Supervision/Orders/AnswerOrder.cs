@@ -35,9 +35,9 @@ internal sealed class AnswerOrder(MonitoringDb db, Rulebook book, FileStore file
     // For an early warning, the refusal explains why it needs no answer.
     public override Task<Refusal?> Guard(SupervisionOrder entity, UnitOfWork work) =>
         Task.FromResult(
-            book.SupervisionOn(work.Today) is null ? Refusal.Of("no-supervision-rule", "没有载入电子督办规则，请联系系统管理员。")
+            book.SupervisionOn(work.Today) is null ? Refusal.Of("no-supervision-rule", "未载入电子督办规则，请联系系统管理员。")
             : entity.State == OrderState.Reminded
-                ? Refusal.Of("warning-needs-no-answer", "事前预警只作提醒，不需反馈；请按提醒及时处置或者标记，预警事项结束后自动办结。")
+                ? Refusal.Of("warning-needs-no-answer", "事前预警只作提醒，无需反馈；请按提醒及时处置或标记，预警事项结束后自动办结。")
             : null
         );
 
@@ -50,7 +50,7 @@ internal sealed class AnswerOrder(MonitoringDb db, Rulebook book, FileStore file
             db.NameForSigner(mark.Kind, mark.Name);
         var attached = request.FileIds.Distinct().ToList();
         if ((await files.Find(attached, work.Cancellation)).Count != attached.Count)
-            return Refusal.OfField("file-missing", "fileIds", "有附件没有找到，请重新上传后再提交。");
+            return Refusal.OfField("file-missing", "fileIds", "部分附件未找到，请重新上传后再提交。");
 
         var answer = new OrderAnswer
         {
@@ -85,9 +85,9 @@ internal sealed class AnswerOrder(MonitoringDb db, Rulebook book, FileStore file
         if (rule.Causes.All(cause => cause.Code != request.Cause))
             return Refusal.OfField("cause-unknown", "cause", "请从列表中选择原因。");
         if (string.IsNullOrWhiteSpace(request.Text))
-            return Refusal.OfField("text-missing", "text", "请写明情况说明：发生了什么、何时开始、何时结束。");
+            return Refusal.OfField("text-missing", "text", "请填写情况说明：事件经过和起止时间。");
         if (string.IsNullOrWhiteSpace(request.Measures))
-            return Refusal.OfField("measures-missing", "measures", "请写明已采取或者将采取的措施。");
+            return Refusal.OfField("measures-missing", "measures", "请填写已采取或将采取的措施。");
         if (request.Text.Length > 4000 || request.Measures.Length > 4000)
             return Refusal.OfField("text-too-long", "text", "说明和措施各不超过4000字，详细材料请作为附件上传。");
         var marks = new List<StatedMark>();

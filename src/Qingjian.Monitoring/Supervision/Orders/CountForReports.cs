@@ -145,8 +145,8 @@ internal sealed class CountForReports(
                     $"/verdicts?state=exceeded&period=day&single=true&{days}"
                 ),
                 new("断线数采仪", figures.Silences, "台", "数据传输中断过的数采仪，同一台计一次", $"/links/silences?{days}"),
-                new("警情", figures.Alarms, "条", "值守平台收到的警情", $"/duty/alarms?{days}"),
-                new("已处置警情", figures.AlarmsAnswered, "条", "其中值班人员已处置或者随督办单结束的", $"/duty/alarms?state=answered&{days}"),
+                new("报警", figures.Alarms, "条", "值守平台收到的报警", $"/duty/alarms?{days}"),
+                new("已处置报警", figures.AlarmsAnswered, "条", "其中值班人员已处置或随督办单结束的", $"/duty/alarms?state=answered&{days}"),
             ],
             [
                 .. figures.ByClass.Select(each => Row(each, StatisticsBy.Class)),

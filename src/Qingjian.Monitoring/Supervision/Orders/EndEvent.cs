@@ -32,8 +32,8 @@ internal sealed class EndEvent(MonitoringDb db, Rulebook book, Workflow<Supervis
                 if (order.Standing.Count == 0)
                     order.Ongoing = false;
                 var groundless = order.Standing.Count == 0 && !OrderStateMachine.DoneStates.Contains(order.State) && await WasImported(verdict, ct);
-                var reviewNote = order.Standing.Count == 0 && !groundless ? "；原判定均已变更，请核查人员撤销或者办结本单" : "";
-                await workflow.Commit(order, workflow.BeginChange(order, "rejudged", $"数据或者标记变更后重新判定：{message.Sentence}{reviewNote}", ct));
+                var reviewNote = order.Standing.Count == 0 && !groundless ? "；原判定均已变更，请核查人员撤销或办结本单" : "";
+                await workflow.Commit(order, workflow.BeginChange(order, "rejudged", $"数据或标记变更后重新判定：{message.Sentence}{reviewNote}", ct));
                 if (groundless)
                     await workflow.Run<WithdrawOrder, CheckOrder.Request>(order, new(order.Version, ReissueOrder.GroundlessReason), ct);
             }

@@ -24,7 +24,7 @@ internal sealed class EscalateOrder(MonitoringDb db, DeliverOrder deliver) : Ent
             .Inform("order.overdue", entity, "enterprise", LevelWordOf(request.Level.Level) ?? "county");
         var outcome = await deliver.CanReach(entity, "enterprise", work.Cancellation)
             ? $"应于{BeijingTime.ClockOf(entity.DueAt):yyyy年M月d日HH:mm}前反馈，逐级升级后仍未反馈"
-            : "至今没有反馈。该企业没有账号，督办单未能在系统中送达";
+            : "至今未反馈。该企业没有账号，督办单未能在系统中送达";
         if (request.Last && entity.Standing.Count > 0)
             work.Publish(
                 new OrderUnanswered(

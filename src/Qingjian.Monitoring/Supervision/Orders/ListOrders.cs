@@ -213,7 +213,7 @@ internal static class ListOrders
     private static Outcome<Words> GetRuleWords(Rulebook book, TimeProvider clock) =>
         book.SupervisionOn(BeijingTime.DayOf(clock.GetUtcNow())) is { } rule
             ? new Words(rule.Causes, rule.Marks, rule.Levels, rule.Classes)
-            : Refusal.Of("no-supervision-rule", "没有载入电子督办规则，请联系系统管理员。");
+            : Refusal.Of("no-supervision-rule", "未载入电子督办规则，请联系系统管理员。");
 
     /// <summary>The enterprise has to answer, for the first time or again.</summary>
     internal static Expression<Func<SupervisionOrder, bool>> IsWaiting => o => OrderStateMachine.WaitingStates.Contains(o.State);

@@ -19,12 +19,12 @@ internal static class OrderMeasures
     {
         ["issued"] = new("下发", "已下发的督办单，撤销的不计", o => o.State != OrderState.Withdrawn),
         ["received"] = new("签收", "已下发的督办单中已签收的", o => o.State != OrderState.Withdrawn && o.ReceivedAt != null),
-        ["needed"] = new("须反馈", "已下发的督办单中须反馈的，事前预警不需反馈", o => o.State != OrderState.Withdrawn && o.FirstDueAt != null),
+        ["needed"] = new("须反馈", "已下发的督办单中须反馈的，事前预警无需反馈", o => o.State != OrderState.Withdrawn && o.FirstDueAt != null),
         ["answered"] = new("已反馈", "须反馈的督办单中已反馈过的", o => o.State != OrderState.Withdrawn && o.FirstDueAt != null && o.FirstAnsweredAt != null),
         ["onTime"] = new("按期反馈", "须反馈的督办单中，首次反馈在首次期限内的", o =>
             o.State != OrderState.Withdrawn && o.FirstDueAt != null && o.FirstAnsweredAt != null && o.FirstAnsweredAt <= o.FirstDueAt
         ),
-        ["closed"] = new("办结", "已下发的督办单中已采纳、已核实或者已办结的", o => SettledStates.Contains(o.State)),
+        ["closed"] = new("办结", "已下发的督办单中已采纳、已核实或已办结的", o => SettledStates.Contains(o.State)),
     };
 
     private static readonly Dictionary<string, OrderMeasure> AllMeasures = ListAt(default);
@@ -34,10 +34,10 @@ internal static class OrderMeasures
     public static Dictionary<string, OrderMeasure> ListAt(DateTimeOffset now) =>
         new(ByKey)
         {
-            ["answerNotDue"] = new("反馈未到期", "须反馈的督办单中，还没有反馈、首次期限也还没有到的", o =>
+            ["answerNotDue"] = new("反馈未到期", "须反馈的督办单中，尚未反馈、首次期限也未届满的", o =>
                 o.State != OrderState.Withdrawn && o.FirstAnsweredAt == null && o.FirstDueAt >= now
             ),
-            ["closeNotDue"] = new("办理未到期", "还没有办结的督办单中，核查期限（没有的按反馈期限）还没有到的，以及等待自动办结的事前预警", o =>
+            ["closeNotDue"] = new("办理未到期", "尚未办结的督办单中，核查期限（没有的按反馈期限）未届满的，以及等待自动办结的事前预警", o =>
                 o.State == OrderState.Reminded || (!OrderStateMachine.DoneStates.Contains(o.State) && (o.CheckDueAt ?? o.DueAt) >= now)
             ),
         };

@@ -34,9 +34,9 @@ internal sealed class OrderSet(MonitoringDb db, Rulebook book) : IStoredDataset
         Measures =
         [
             Measure.Count<Row>("count", "督办单数", "件", OrderMeasures.ByKey["issued"].Definition, _ => true),
-            Measure.Count<Row>("exceedances", "超标督办单", "件", "因小时均值或者日均值超标下发的督办单", row => ExceedanceTriggers.Contains(row.Trigger.Key)),
-            Measure.Rate<Row>("in-time-rate", "督办按期反馈率", "首次反馈在首次期限内的督办单 ÷ 已反馈或者首次期限已过的督办单", row => row.InTime),
-            Measure.Rate<Row>("closed-rate", "电子督办处理率", "已采纳、已核实或者已办结的督办单 ÷ 下发的督办单，办理未到期的不计", row => row.Settled),
+            Measure.Count<Row>("exceedances", "超标督办单", "件", "因小时均值或日均值超标下发的督办单", row => ExceedanceTriggers.Contains(row.Trigger.Key)),
+            Measure.Rate<Row>("in-time-rate", "督办按期反馈率", "首次反馈在首次期限内的督办单 ÷ 已反馈或首次期限已过的督办单", row => row.InTime),
+            Measure.Rate<Row>("closed-rate", "电子督办处理率", "已采纳、已核实或已办结的督办单 ÷ 下发的督办单，办理未到期的不计", row => row.Settled),
         ],
     };
 

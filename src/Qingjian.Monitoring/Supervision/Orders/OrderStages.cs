@@ -31,7 +31,7 @@ internal sealed class OrderStages(MonitoringDb db) : IStageSource
                     WaitingFigure("待反馈", "已下发或已退回、等待企业反馈的督办单", await all.CountAsync(ListOrders.IsWaiting, ct), "state=waiting"),
                     WaitingFigure(
                         "逾期",
-                        "反馈期限已过、还在等反馈的督办单",
+                        "反馈期限已过、仍未反馈的督办单",
                         await all.CountAsync(o => OrderStateMachine.WaitingStates.Contains(o.State) && o.DueAt < now, ct),
                         "overdue=true"
                     ),
@@ -46,7 +46,7 @@ internal sealed class OrderStages(MonitoringDb db) : IStageSource
                 {
                     Title = "企业反馈",
                 },
-                [WaitingFigure("待核查", "已反馈、还没有核查的督办单", await all.CountAsync(o => o.State == OrderState.Answered, ct), "state=answered")],
+                [WaitingFigure("待核查", "已反馈、尚未核查的督办单", await all.CountAsync(o => o.State == OrderState.Answered, ct), "state=answered")],
                 StageSpan.Median(answered.Select(o => o.FirstAnsweredAt!.Value - o.IssuedAt)),
                 StageSpan.Median(orders.Where(o => o.IssuedAt < from && o.FirstAnsweredAt is not null).Select(o => o.FirstAnsweredAt!.Value - o.IssuedAt)),
                 Permission.ReadOrders

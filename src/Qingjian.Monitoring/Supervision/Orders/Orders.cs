@@ -12,7 +12,7 @@ internal sealed class Orders(MonitoringDb db, Workflow<SupervisionOrder> workflo
     public async Task<Outcome<OrderCard>> CloseOrder(string orderId, string result, string path, bool established, CancellationToken ct)
     {
         if (await db.Orders.FirstOrDefaultAsync(o => o.Id == orderId, ct) is not { } order)
-            return Refusal.Of("order-not-found", "没有找到这张督办单。");
+            return Refusal.Of("order-not-found", "未找到该督办单。");
         // A closed order is updated only when the penalty has been overturned, or stands once more.
         if (order.State == OrderState.Closed && order.Established == established)
             return await BuildCard(order, ct);

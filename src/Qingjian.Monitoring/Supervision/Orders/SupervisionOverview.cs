@@ -46,7 +46,7 @@ internal sealed class SupervisionOverview(MonitoringDb db) : IOverviewSource
             OrderCountCard(
                     "orders-overdue",
                     "反馈逾期",
-                    "反馈期限已过、还在等反馈的督办单",
+                    "反馈期限已过、仍未反馈的督办单",
                     await orders.CountAsync(o => OrderStateMachine.WaitingStates.Contains(o.State) && o.DueAt < now, ct),
                     "/orders?overdue=true"
                 )
@@ -54,17 +54,17 @@ internal sealed class SupervisionOverview(MonitoringDb db) : IOverviewSource
             new OverviewCard(
                 "duty-alarms",
                 "督办",
-                "未处置警情",
+                "未处置报警",
                 await db.Alarms.CountAsync(a => a.Division.StartsWith(area) && a.AcknowledgedAt == null, ct),
                 "条",
-                "值班人员还没有处置的警情",
+                "值班人员尚未处置的报警",
                 "/duty/alarms?state=open",
                 Permission.ReadDuty
             ).NearAboveZero(),
             OrderCountCard(
                     "orders-answered",
                     "待核查",
-                    "已反馈、还没有核查的督办单",
+                    "已反馈、尚未核查的督办单",
                     await orders.CountAsync(o => o.State == OrderState.Answered, ct),
                     "/orders?state=answered"
                 )

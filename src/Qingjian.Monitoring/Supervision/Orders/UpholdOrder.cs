@@ -14,7 +14,7 @@ internal sealed class UpholdOrder(MonitoringDb db) : EntityAction<SupervisionOrd
         var standing = entity.Standing.Select(each => each.VerdictId).ToList();
         return await db.Verdicts.AnyAsync(verdict => standing.Contains(verdict.Id), work.Cancellation)
             ? null
-            : Refusal.Of("no-exceedance", "本单所依据的判定尚未作出（日终后判定），现在不能核实为超标；请待判定后再核实，急需查处的请登记线索。");
+            : Refusal.Of("no-exceedance", "本单所依据的判定尚未作出（日终后判定），现在不能核实为超标；请待判定后再核实，如急需查处，请登记线索。");
     }
 
     public override async Task<Refusal?> Execute(SupervisionOrder entity, CheckOrder.Request request, UnitOfWork work)
@@ -46,10 +46,10 @@ internal sealed class UpholdOrder(MonitoringDb db) : EntityAction<SupervisionOrd
         !order.OfVerdicts
             ? Refusal.Of(
                 order.Trigger is "silence" ? "silence-not-upheld" : "no-exceedance",
-                "本单没有超标数值，不能核实为超标；需要查处的请登记线索，核查后采纳或者退回。"
+                "本单没有超标数值，不能核实为超标；如需查处，请登记线索，核查后采纳或退回。"
             )
         : order.Standing.Count == 0 ? Refusal.Of("verdicts-gone", "重新判定后原判定均已变更，没有可核实的超标，请撤销本单。")
         : OrderStateMachine.WaitingStates.Contains(order.State) && now <= order.DueAt
-            ? Refusal.Of("answer-still-open", $"企业反馈期限至{BeijingTime.ClockOf(order.DueAt):M月d日HH:mm}，期限届满前或者收到反馈前不能核实。")
+            ? Refusal.Of("answer-still-open", $"企业反馈期限至{BeijingTime.ClockOf(order.DueAt):M月d日HH:mm}，期限届满前或收到反馈前不能核实。")
         : null;
 }

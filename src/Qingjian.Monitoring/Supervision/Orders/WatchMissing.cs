@@ -60,7 +60,7 @@ internal sealed class WatchMissing(MonitoringDb db, Rulebook book, IStations sta
                         "小时数据",
                         missing[0],
                         missing[^1].AddHours(1),
-                        $"{BeijingTime.ClockOf(missing[0]):yyyy年M月d日H时}起{within}小时内，数采仪{station.Mn}缺少{missing.Count}个小时数据。请检查数据采集和传输，及时补传；属于停运或者维护的请标记。",
+                        $"{BeijingTime.ClockOf(missing[0]):yyyy年M月d日H时}起{within}小时内，数采仪{station.Mn}缺少{missing.Count}个小时数据。请检查数据采集和传输，及时补传；属于停运或维护的请标记。",
                         missing.Count >= 3 * min ? "yellow" : "blue",
                         "memory"
                     )

@@ -190,6 +190,6 @@ internal sealed class CompareVerdicts(
                 _ => "其他变化",
             }
         );
-        return string.Join('，', kinds.Select(kind => $"{kind.Value}项{kind.Key}").Concat(lostValues > 0 ? [$"{lostValues}个值读不到原始报文"] : []));
+        return string.Join('，', kinds.Select(kind => $"{kind.Value}项{kind.Key}").Concat(lostValues > 0 ? [$"{lostValues}个值无法读取原始报文"] : []));
     }
 }

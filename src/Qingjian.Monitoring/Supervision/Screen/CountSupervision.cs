@@ -17,14 +17,8 @@ internal static class CountSupervision
         var (from, monthQuery, issued) = (BeijingTime.StartOf(month.From), month.ToQueryString(null), OrderMeasures.ByKey["issued"]);
         return TypedResults.Ok(
             new Answer(
-                new("警情", "条", "本月的值守警情", $"/duty/alarms?{monthQuery}", await Tally.Count(db.Alarms.Where(a => a.At >= from), ct)),
-                new(
-                    "未处置",
-                    "条",
-                    "值班人员还没有处置的警情",
-                    "/duty/alarms?state=open",
-                    await Tally.Count(db.Alarms.Where(a => a.AcknowledgedAt == null), ct)
-                ),
+                new("报警", "条", "本月的值守报警", $"/duty/alarms?{monthQuery}", await Tally.Count(db.Alarms.Where(a => a.At >= from), ct)),
+                new("未处置", "条", "值班人员尚未处置的报警", "/duty/alarms?state=open", await Tally.Count(db.Alarms.Where(a => a.AcknowledgedAt == null), ct)),
                 new(
                     "督办单",
                     "件",
@@ -42,12 +36,12 @@ internal static class CountSupervision
                 new(
                     "反馈逾期",
                     "件",
-                    "反馈期限已过、还在等反馈的督办单",
+                    "反馈期限已过、仍未反馈的督办单",
                     "/orders?overdue=true",
                     await Tally.Count(db.Orders.Where(ListOrders.IsOverdueAt(now)), ct)
                 ),
-                new("黄红牌", "张", "已公布、还没有解除的黄牌和红牌", "/cards?state=published", await CountCards(CardState.Published)),
-                new("待公布", "张", "已审定、还没有公布的黄牌和红牌", "/cards?state=approved", await CountCards(CardState.Approved))
+                new("黄红牌", "张", "已公布、尚未解除的黄牌和红牌", "/cards?state=published", await CountCards(CardState.Published)),
+                new("待公布", "张", "已审定、尚未公布的黄牌和红牌", "/cards?state=approved", await CountCards(CardState.Approved))
             )
         );
 

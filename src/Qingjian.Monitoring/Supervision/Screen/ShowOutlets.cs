@@ -71,8 +71,8 @@ internal static class ShowOutlets
                 rows.Max(row => row.At)?.AddHours(1),
                 CountDischarge(rows.FindAll(row => row.Medium == Medium.Air), "air", "废气"),
                 CountDischarge(rows.FindAll(row => row.Medium == Medium.Water), "water", "废水"),
-                Count(rows.Where(row => row.State == LatestState.Missing), "缺失", "该到的小时值还没有到的排放口，停产的不计", "state=missing"),
-                CountLoggers(LinkState.Silent, "数采仪离线", "超过离线时限没有上报的"),
+                Count(rows.Where(row => row.State == LatestState.Missing), "缺失", "应到的小时值尚未收到的排放口，停产的不计", "state=missing"),
+                CountLoggers(LinkState.Silent, "数采仪离线", "超过离线时限未上报的"),
                 [
                     .. rows.Where(row => row.State != LatestState.Stopped)
                         .GroupBy(row => row.Division)
@@ -87,7 +87,7 @@ internal static class ShowOutlets
                 await curves.BuildCurves(rows, ct),
                 new(
                     CountLoggers(LinkState.Online, "在线", "按时上报的"),
-                    CountLoggers(LinkState.Late, "迟报", "超过上报间隔、还没有到离线时限的"),
+                    CountLoggers(LinkState.Late, "迟报", "超过上报间隔、尚未到离线时限的"),
                     CountLoggers(LinkState.Never, "未联网", "登记后从未上报的")
                 )
             )
@@ -115,14 +115,14 @@ internal static class ShowOutlets
     {
         return new(
             Count(rows, $"{word}排放口", $"有数采仪的{word}排放口", $"medium={medium}"),
-            Count(rows.Where(row => row.IsWithin), "未超限", $"最近一小时的数值有效、没有超过限值的{word}排放口", $"medium={medium}&state=within"),
+            Count(rows.Where(row => row.IsWithin), "未高于限值", $"最近一小时的数值有效、没有超过限值的{word}排放口", $"medium={medium}&state=within"),
             CountInState(LatestState.Near, "最近一小时的数值达到限值八成的"),
             CountInState(LatestState.Over, "最近一小时的数值超过限值的"),
-            CountInState(LatestState.Missing, "该到的小时值还没有到的"),
-            CountInState(LatestState.Marked, "最近一小时有数值带标记或者无效、不计入的"),
+            CountInState(LatestState.Missing, "应到的小时值尚未收到的"),
+            CountInState(LatestState.Marked, "最近一小时有数值带标记或无效、不计入的"),
             CountInState(LatestState.NoLimit, "小时值没有可比较的限值的"),
-            CountInState(LatestState.Stopped, "停产或者没有排放的"),
-            CountInState(LatestState.Unjudged, "有数据因为缺少因子、标准或者限值而没有判定的")
+            CountInState(LatestState.Stopped, "停产或没有排放的"),
+            CountInState(LatestState.Unjudged, "有数据因缺少因子、标准或限值而未判定的")
         );
 
         Tally CountInState(LatestState state, string description) =>

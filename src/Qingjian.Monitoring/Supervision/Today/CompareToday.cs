@@ -100,12 +100,12 @@ internal static class CompareToday
                     "最近一小时的数值超过限值的排放口",
                     $"/readings/latest?state=over{area}"
                 ),
-                new("督办逾期", overdue, "件", "反馈期限已过、还在等反馈的督办单", $"/orders?overdue=true{area}"),
+                new("督办逾期", overdue, "件", "反馈期限已过、仍未反馈的督办单", $"/orders?overdue=true{area}"),
                 latest.Count,
                 latest.Select(row => row.EnterpriseId).Distinct().Count(),
                 latest.Max(row => row.At)?.AddHours(1),
                 [
-                    BuildCountMeasure("over", "超限小时", "次", over, days, HoursOver.BuildFigure((int)over[today][^1], query)),
+                    BuildCountMeasure("over", "高于限值小时数", "次", over, days, HoursOver.BuildFigure((int)over[today][^1], query)),
                     BuildOnlineMeasure(latest, [.. days.Select(day => UsualDay.CalculateArrivalRates(cellsByDay[day]))], BeijingTime.ClockOf(now), area),
                     BuildCountMeasure("issued", "下发督办", "件", issued, daysWithOrders, OrderMeasures.BuildFigure("issued", (int)issued[today][^1], query)),
                 ],
@@ -140,7 +140,7 @@ internal static class CompareToday
             line,
             low,
             high,
-            new("缺失", missing, "个", "该到的小时值还没有到的排放口，停产的不计", $"/readings/latest?state=missing{area}")
+            new("缺失", missing, "个", "应到的小时值尚未收到的排放口，停产的不计", $"/readings/latest?state=missing{area}")
         );
     }
 }

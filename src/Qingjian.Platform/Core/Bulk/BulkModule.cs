@@ -36,7 +36,7 @@ internal static class BulkModule
         many.MapPost("/sign", RunBulkAction.Handle)
             .Requires(Permission.ReadCases)
             .WithMetadata(Reauthentication.Always)
-            .WithSummary("一次签批：验证口令后，对所选事项逐件办理同一个步骤");
+            .WithSummary("一次签批：验证密码后，对所选事项逐件办理同一个步骤");
         var settings = app.SettingRoutes();
         settings.MapGet("/many-acts", Show).Requires(Permission.ManageSettings).WithSummary("查看批量审核时抽看的件数");
         settings.MapPut("/many-acts", Set).Requires(Permission.ManageSettings).WithSummary("设置批量审核时抽看的件数");

@@ -74,7 +74,7 @@ internal static class CheckBulkAction
         return new Answer(versions, offers);
     }
 
-    public static Refusal TooMany(int max, int asked) => Refusal.Of("too-many-things", $"一次最多{max}项，现在是{asked}项。请缩小范围，分几次办理。");
+    public static Refusal TooMany(int max, int asked) => Refusal.Of("too-many-things", $"一次最多{max}项，已选{asked}项。请缩小范围，分几次办理。");
 
     // A stable random sort key, so that ticking one more row, or asking again, does not draw a different sample.
     private static string DrawKey(PlatformDb db, string id) =>

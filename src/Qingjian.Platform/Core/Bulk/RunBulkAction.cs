@@ -32,7 +32,7 @@ internal static class RunBulkAction
         caller.Current = caller.Current.InAllPosts();
         var kind = http.RequestServices.GetServices<IBulkActions>().FirstOrDefault(each => each.StateMachine.Type == request.Type);
         if (kind?.IsPermittedFor(request.Act, caller.Current) is not { } allowed)
-            return Refusal.OfField("act-unknown", "act", "这类事项没有这个步骤，请刷新页面后再试。");
+            return Refusal.OfField("act-unknown", "act", "该类事项没有此操作，请刷新页面后再试。");
         if (!allowed)
             return await AccessRules.Deny(http, caller.Current, $"无权批量办理 {request.Type}.{request.Act}");
         var answer = new Answer([], [], [], []);
@@ -88,6 +88,6 @@ internal static class RunBulkAction
         (int, Refusal?) FailWithProgress(Refusal why, int status = StatusCodes.Status422UnprocessableEntity) =>
             doneSteps.Length == 0
                 ? (status, why)
-                : (StatusCodes.Status422UnprocessableEntity, why with { Message = $"{doneSteps}下一步没有办成：{why.Message}" });
+                : (StatusCodes.Status422UnprocessableEntity, why with { Message = $"{doneSteps}下一步未办成：{why.Message}" });
     }
 }

@@ -84,7 +84,7 @@ internal sealed class AskCorrection(
     private async Task<Outcome<Asked>> Submit(Request request, CancellationToken ct)
     {
         if (UserInput.Text(request.Reason).Length == 0)
-            return Refusal.OfField("reason-missing", "reason", $"请写明{request.Purpose.InChinese()}的理由，理由会留在办理记录里。");
+            return Refusal.OfField("reason-missing", "reason", $"请填写{request.Purpose.InChinese()}的理由，理由将记入办理记录。");
         if (await files.CheckFileIds(request.FileIds, ct) is { } lacking)
             return lacking;
         // A refusal leaves no record, so it must not depend on what the mask hides. The preview, which does not mask, refuses first.
@@ -167,7 +167,7 @@ internal sealed class AskCorrection(
                 .IgnoreQueryFilters()
                 .Where(each => each.ObjectId == request.ObjectId && each.State == CorrectionState.Waiting);
             if (await pendingRequests.Select(each => each.AskedBy).FirstOrDefaultAsync(ct) is { } asker)
-                return Refusal.Of("correction-waiting", $"{asker}的申请还在等待批准。请等它办完，或者由申请人取消后再提。");
+                return Refusal.Of("correction-waiting", $"{asker}的申请正在等待批准。请待其办结，或由申请人取消后重新申请。");
             return await finish(workflow, tried, await FindApprovers(tried, workflow.Db.Caller, ct));
         }
         finally
@@ -192,6 +192,6 @@ internal sealed class AskCorrection(
             if (names.Count > 0)
                 return new(tried.Run.Reliances[0], permissions, [.. names.Distinct()]);
         }
-        return new($"{tried.Run.Reliances[0]}；本单位没有第二个可以批准的人", [], []);
+        return new($"{tried.Run.Reliances[0]}；本单位没有其他可批准的人员", [], []);
     }
 }

@@ -88,7 +88,7 @@ internal sealed class CorrectedField<T>(string name, PropertyInfo? property, For
         var text = UserInput.Text(sent);
         value = text.Length == 0 ? null : Parse(text, choices);
         if (text.Length > 0 && value is null)
-            return Refuse(choices is null ? $"{Label}的写法无法识别，请改正。" : $"请从列表中选择{Label}。");
+            return Refuse(choices is null ? $"{Label}的格式无法识别，请改正。" : $"请从列表中选择{Label}。");
         if (FormFields.CheckValue(formField, value, today) is { } why)
             return Refuse(why);
         if (value is null && property is not null && new NullabilityInfoContext().Create(property).ReadState == NullabilityState.NotNull)

@@ -123,16 +123,16 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
     public async Task<string?> CheckStale(IServiceProvider services, Correction request, CancellationToken ct)
     {
         if (await services.GetRequiredService<Workflow<T>>().All.FirstOrDefaultAsync(each => each.Id == request.ObjectId, ct) is not { } entity)
-            return $"这个{stateMachine!.Label}已经撤回，或者不在您的管辖范围内";
+            return $"该{stateMachine!.Label}已经撤回，或不在您的管辖范围内";
         if (request.Purpose == CorrectionPurpose.Withdraw)
             return $"{stateMachine!.StateOf(entity)}" == request.ObjectState
                 ? null
-                : $"申请之后{stateMachine.Label}又往下办了，现在是“{stateMachine.StateLabelOf(entity)}”";
+                : $"提出申请后，{stateMachine.Label}已继续办理，现在是“{stateMachine.StateLabelOf(entity)}”";
         var fields = await ListFields(services, entity, ct);
         var changedSince = request.Changes.FirstOrDefault(change =>
             change.Key.Length > 0 && fields.Find(field => field.Key == change.Key)?.ValueOf(entity) != change.OldValue
         );
-        return changedSince is null ? null : $"申请之后，{changedSince.Label}已经被改过";
+        return changedSince is null ? null : $"提出申请后，{changedSince.Label}已被修改";
     }
 
     public async Task<Outcome<TriedCorrection>> Try(IServiceProvider services, string id, CorrectionWish wish, bool approved, CancellationToken ct)
@@ -143,9 +143,9 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
         var (db, caller) = (workflow.Db, workflow.Db.Caller);
         // A caller who may not correct this kind may not be allowed to read it either, so the answer does not reveal what the id names.
         if (await db.Set<T>().FirstOrDefaultAsync(each => each.Id == wish.ObjectId, ct) is not { } entity || !(approved || IsAllowedFor(caller)))
-            return Refusal.Of(CorrectionsModule.NotFoundCode, "没有找到这条记录，它可能已经撤回，或不在您的管辖范围内。");
+            return Refusal.Of(CorrectionsModule.NotFoundCode, "未找到该条记录，可能已撤回，或不在您的管辖范围内。");
         if (!approved && !IsOwn(entity, caller))
-            return Refusal.OfCaller("correction-others", $"这个{stateMachine!.Label}不由您的岗位或单位登记，请找登记它的人{wish.Purpose.InChinese()}。");
+            return Refusal.OfCaller("correction-others", $"该{stateMachine!.Label}不由您的岗位或单位登记，请联系登记人{wish.Purpose.InChinese()}。");
         // The checks that depend on the person were already made for the requester.
         var asker = approved ? Caller.System : caller;
         if (CheckBars(entity, asker) is { } bar)
@@ -170,7 +170,7 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
         var papers = await db.Set<Paper>().CountAsync(paper => paper.OwnerId == entity.Id, ct);
         if (papers > 0)
             correction.NoteUnchanged("已出具的文书", $"{papers}份文书保持原样，不会改写");
-        correction.NoteUnchanged("编号和办理记录", withdraws ? "编号不再使用；原记录保留，随时可查" : "编号照旧；原来的内容留在办理记录里");
+        correction.NoteUnchanged("编号和办理记录", withdraws ? "编号不再使用；原记录保留，随时可查" : "编号不变；原内容保留在办理记录中");
         return new TriedCorrection(run, summary, division, state, version, correction.DescribeChange(), correction.Secrets.Count > 0);
     }
 
@@ -186,7 +186,7 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
     private async Task<Refusal?> Withdraw(CorrectionContext<T> correction, CorrectionRun run)
     {
         if (!Rules.CanWithdraw)
-            return Refusal.Of("correction-barred", $"{stateMachine!.Label}不在这里撤回。{string.Concat(ListAdvice())}");
+            return Refusal.Of("correction-barred", $"{stateMachine!.Label}不在此处撤回。{string.Concat(ListAdvice())}");
         if (CheckWithdrawalBars(correction.Entity) is { } withdrawalBar)
             return Refusal.Of("correction-barred", withdrawalBar);
         await RunAfterAction(correction, run);
@@ -195,7 +195,7 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
                 return why;
         correction.Withdraw();
         if (run.Services.GetRequiredService<Workflow<T>>().Db.Withdrawals.Local.Any(mark => mark.Id == correction.Entity.Id))
-            correction.NoteConsequence("待办、台账和统计", $"这个{stateMachine!.Label}不再计时，不再列入清单、导出、统计和企业档案");
+            correction.NoteConsequence("待办、台账和统计", $"该{stateMachine!.Label}不再计时，不再列入清单、导出、统计和企业档案");
         return null;
     }
 
@@ -210,7 +210,7 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
             if (fields.Find(each => each.Key == entry.Key) is not { } field || !field.IsOpen(entity, asker))
                 return Refusal.Of(
                     "correction-field",
-                    $"{stateMachine!.Label}现在是“{stateMachine.StateLabelOf(entity)}”，有一项不能在这里更正。请刷新后重新选择。"
+                    $"{stateMachine!.Label}现在是“{stateMachine.StateLabelOf(entity)}”，有一项不能在此处更正。请刷新后重新选择。"
                 );
             var choices = await field.ListChoices(run.Services, entity, run.Stop);
             if (!field.IsSecret && entry.Value == field.ValueOf(entity))
@@ -235,7 +235,7 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
         foreach (var field in requested.Select(each => each.Field).Where(each => each.Part is not null))
             correction.Entered[field.Key] = field.Part!.Value;
         if (requested.Count == 0)
-            return Refusal.Of("correction-same", "还没有改动任何一项。");
+            return Refusal.Of("correction-same", "尚未修改任何内容。");
         if (correction.Secrets.Count > 0 && correction.Secrets.Count < requested.Count)
             return Refusal.Of("correction-secret", "封存的信息请单独更正，不和其他内容一起提交。");
         foreach (var follow in Rules.AfterCorrection)
@@ -277,7 +277,7 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
             var old = field.ValueOf(correction.Entity) is { Length: > 0 } was ? await lookups.FindFirm(was, run.Stop) : null;
             var firm = value is string id ? await lookups.FindFirm(id, run.Stop) : null;
             if (value is string { Length: > 0 } && firm is null)
-                return field.Refuse("没有找到这家企业，或不在您的管辖范围内。");
+                return field.Refuse("未找到该企业，或不在您的管辖范围内。");
             if (firm is not null)
             {
                 value = firm.Id;
@@ -288,7 +288,7 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
                     run.Changes.Add(new("", label, old?.Facts.FirstOrDefault(fact => fact.Label == label).Text ?? "未填写", text));
             }
             string?[] moves = [old is null ? null : $"从{old.Name}的档案移出", firm is null ? null : $"记入{firm.Name}的档案"];
-            correction.NoteConsequence("一源一档", $"这个{stateMachine!.Label}{string.Join("，", moves.OfType<string>())}");
+            correction.NoteConsequence("一源一档", $"该{stateMachine!.Label}{string.Join("，", moves.OfType<string>())}");
         }
         row.Property(field.Property.Name).CurrentValue = value;
         return null;
@@ -325,9 +325,9 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
             .Select(step => new { step.PersonId, step.PersonName })
             .ToListAsync(ct);
         if (steps.Skip(1).FirstOrDefault(step => !db.Caller.Is(step.PersonId) && step.PersonId != Caller.System.PersonId) is { } other)
-            return $"{(other.PersonName.Length > 0 ? other.PersonName : "他人")}已经办理过这个{stateMachine!.Label}";
+            return $"{(other.PersonName.Length > 0 ? other.PersonName : "他人")}已经办理过该{stateMachine!.Label}";
         var entered = steps.Count > 0 && db.Caller.Is(steps[0].PersonId);
-        return entered || (!withdraws && db.Caller.SeesPlannedVisits) ? null : $"这个{stateMachine!.Label}不是申请人登记的";
+        return entered || (!withdraws && db.Caller.SeesPlannedVisits) ? null : $"该{stateMachine!.Label}不是申请人登记的";
     }
 
     // Guests of a shared entity may only view it.
@@ -339,9 +339,9 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
 
     private IEnumerable<string?> ListAdvice()
     {
-        yield return Rules.CorrectingActs.Count == 0 ? null : $"填错了可以用：{DescribeActs(Rules.CorrectingActs)}。";
+        yield return Rules.CorrectingActs.Count == 0 ? null : $"如填写有误，可使用：{DescribeActs(Rules.CorrectingActs)}。";
         yield return Rules.WhyNotCorrected;
-        yield return Rules.WithdrawingActs.Count == 0 ? null : $"不该办的可以用：{DescribeActs(Rules.WithdrawingActs)}。";
+        yield return Rules.WithdrawingActs.Count == 0 ? null : $"如不应办理，可使用：{DescribeActs(Rules.WithdrawingActs)}。";
         yield return Rules.WhyNotWithdrawn;
     }
 

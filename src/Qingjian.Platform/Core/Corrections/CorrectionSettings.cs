@@ -21,7 +21,7 @@ public enum CorrectionApprover
     Colleague,
 
     /// <summary>It takes effect at once, with its record.</summary>
-    [Label("不需批准，只留记录")]
+    [Label("无需批准，仅留存记录")]
     Nobody,
 }
 
@@ -43,7 +43,8 @@ internal static class CorrectionSettings
 
     internal sealed record Choice(
         long Version,
-        [FormField("批准人", Hint = "除申请人外没有这样的人时，依次改由执法负责人、另一名执法人员批准。已经提交的申请不受影响。")] CorrectionApprover Approver
+        [FormField("批准人", Hint = "除申请人外没有符合条件的人员时，依次改由执法负责人、另一名执法人员批准。已经提交的申请不受影响。")]
+            CorrectionApprover Approver
     );
 
     /// <summary>The permissions that may approve; each further level applies where nobody but the requester holds a permission of the level before.</summary>

@@ -13,11 +13,11 @@ internal static class CorrectionStateMachine
         .SystemAction<ApproveCorrection, EmptyRequest>("approve", "批准", Transition.From(Waiting).To(Done), Permission.ReadCases)
         .UserAction<RefuseCorrection, ReasonRequest>("refuse", "不予批准", Permission.ReadCases, Transition.From(Waiting).To(Refused))
         .UserAction<EmptyRequest>("take-back", "取消申请", Permission.SignedIn, Transition.From(Waiting).To(TakenBack), (request, caller) =>
-            request.IsAskedBy(caller) ? null : Refusal.OfCaller("correction-asker", "申请由申请人取消；不同意的请选不予批准。")
+            request.IsAskedBy(caller) ? null : Refusal.OfCaller("correction-asker", "申请由申请人取消；如不同意，请选择不予批准。")
         );
 
     public static Refusal? CheckApprover(Correction request, Caller caller) =>
-        request.CanBeApprovedBy(caller) ? null : Refusal.OfCaller("correction-approver", "这项申请不由您批准；申请人不能自己批准。");
+        request.CanBeApprovedBy(caller) ? null : Refusal.OfCaller("correction-approver", "该项申请不由您批准；申请人不能自己批准。");
 }
 
 /// <summary>不予批准: nothing changes.</summary>
@@ -52,7 +52,7 @@ internal sealed class ApproveCorrection(CorrectionKinds kinds, IServiceProvider 
     public override async Task<Refusal?> Execute(Correction entity, EmptyRequest request, UnitOfWork work)
     {
         if (kinds.FindByType(entity.ObjectType) is not { } kind || kind.GetWorkflow(services).Db != work.Db)
-            return Refusal.Of("correction-singly", "请打开这项申请，看过牵动的事项后逐件批准。");
+            return Refusal.Of("correction-singly", "请打开该项申请，查看受影响的事项后逐件批准。");
         var wish = new CorrectionWish(
             entity.ObjectId,
             entity.Purpose,
@@ -61,9 +61,9 @@ internal sealed class ApproveCorrection(CorrectionKinds kinds, IServiceProvider 
             entity.Reason
         );
         if (!(await kind.Try(services, entity.Id, wish, approved: true, work.Cancellation)).Try(out var tried, out var why))
-            return RefuseAsStale($"现在已经不能这样{entity.Purpose.InChinese()}：{why.Message.TrimEnd('。')}");
+            return RefuseAsStale($"当前已无法按申请{entity.Purpose.InChinese()}：{why.Message.TrimEnd('。')}");
         if (tried.Run.Touches != entity.Touches)
-            return RefuseAsStale("申请之后，牵动的事项有了变化");
+            return RefuseAsStale("申请之后，受影响的事项发生变化");
         (entity.DecidedBy, entity.DecidedAt) = (work.Caller.Name, work.Now);
         if (tried.Division.Length > 0)
             entity.Division = tried.Division;
@@ -71,5 +71,5 @@ internal sealed class ApproveCorrection(CorrectionKinds kinds, IServiceProvider 
         return null;
     }
 
-    private static Refusal RefuseAsStale(string why) => Refusal.Of("correction-stale", $"{why}。请不予批准，由申请人按现在的情况重新申请。");
+    private static Refusal RefuseAsStale(string why) => Refusal.Of("correction-stale", $"{why}。请不予批准，由申请人按当前情况重新申请。");
 }

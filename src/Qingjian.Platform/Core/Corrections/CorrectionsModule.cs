@@ -48,7 +48,7 @@ public static class CorrectionsModule
             .AddAttachments<PlatformDb, Correction>(nameof(Correction.FileIds), Permission.ReadCases)
             .AddScoped<CorrectionKinds>()
             .AddScoped<AskCorrection>()
-            .Corrects<Correction>(it => it.NotCorrected("更正记录本身不改。改错了的，在原事项上再更正一次。").WithdrawnBy("take-back"))
+            .Corrects<Correction>(it => it.NotCorrected("更正记录不可修改。如更正有误，请在原事项上再次更正。").WithdrawnBy("take-back"))
             .Corrects<Submission>(it => it.CorrectedBy("send-back").WithdrawnBy("withdraw"))
             .Corrects<SystemAlarm>(it => it.NotCorrected("告警由系统测得，没有人工填写的内容。").NotWithdrawn("故障消除后告警自行结束。"));
     }

@@ -14,7 +14,7 @@ public static class FirstDays
 
     /// <summary>The note for a table or paper whose days begin before the installation came into use; otherwise empty.</summary>
     public static async Task<string> DescribeEarlyDays(this ModuleDb db, DateOnly? from, CancellationToken ct) =>
-        (await db.FindFirstDay(ct) ?? db.Today) is var opened && from < opened ? $"（{DescribeOpening(opened)}，更早的记录不一定齐全）" : "";
+        (await db.FindFirstDay(ct) ?? db.Today) is var opened && from < opened ? $"（{DescribeOpening(opened)}，更早的记录可能不完整）" : "";
 
     /// <summary>E.g. 本系统2027年1月5日启用.</summary>
     public static string DescribeOpening(DateOnly opened) => $"本系统{BeijingTime.InChinese(opened)}启用";

@@ -8,7 +8,7 @@ namespace Qingjian.Platform.Core.Datasets;
 public sealed record KnownDays(DateOnly Opened, IReadOnlyList<(DateOnly From, DateOnly To)> Earlier)
 {
     private const int MaxStretchesNamed = 3;
-    private const string NoteEnd = "。没有数据的时间不算作0。";
+    private const string NoteEnd = "。没有数据的时间不按0计。";
 
     /// <summary>The days since the opening, with some stretches that may overlap.</summary>
     public static KnownDays Of(DateOnly opened, IEnumerable<(DateOnly From, DateOnly To)> stretches)

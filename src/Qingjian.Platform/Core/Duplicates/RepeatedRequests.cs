@@ -103,5 +103,5 @@ public static class RepeatedRequests
         }
     }
 
-    private static Refusal AnswerLost() => Refusal.Of("already-sent", "这项提交已经保存过，当时的答复没有送到。请刷新后核对，不要重复提交。").WithStatus(409);
+    private static Refusal AnswerLost() => Refusal.Of("already-sent", "该项提交已经保存过，但当时未能返回结果。请刷新后核对，请勿重复提交。").WithStatus(409);
 }

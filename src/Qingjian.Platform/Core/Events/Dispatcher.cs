@@ -148,7 +148,7 @@ internal sealed class Dispatcher(
     {
         var known = subscriptionsByType.Contains(row.Type) || declaredEvents.Value.Contains(row.Type);
         List<string> failed = [],
-            faults = known ? [] : ["本程序不认识这种事项，可能由其他版本写入。它会一直保留，等认识它的版本来处理。"];
+            faults = known ? [] : ["当前版本无法识别该事项，可能由其他版本写入。该事项将继续保留，由支持的版本处理。"];
         foreach (var (listener, unhandledRows) in await ListUnhandled(db, [row], ct))
         {
             try

@@ -57,7 +57,7 @@ internal static class PendingEvents
         if (await db.Outbox.SingleOrDefaultAsync(row => row.Position == id, ct) is not { } message)
             return Refusal.NotFound;
         if (message.ToldAt is not null)
-            return Refusal.Of("fact-done", "这项处理已经完成，不需要再试。");
+            return Refusal.Of("fact-done", "该项处理已经完成，无需重试。");
         message.NextAt = db.Now;
         await db.Commit(new AuditRecord("fact.retry", "fact", $"{id}", $"立即重试：{ToRow(message, MapHandlerTitles(subscriptions)).Undone}"), ct);
         return null;
@@ -77,7 +77,7 @@ internal static class PendingEvents
     private static Row ToRow(OutboxRow row, Dictionary<string, string> titles) =>
         new(
             row.Position,
-            row.Listener is { } names ? string.Join('、', names.Split(' ').Select(name => titles.GetValueOrDefault(name, name))) : "不认识的事项",
+            row.Listener is { } names ? string.Join('、', names.Split(' ').Select(name => titles.GetValueOrDefault(name, name))) : "无法识别的事项",
             row.Type,
             row.At,
             row.Attempts,

@@ -31,7 +31,7 @@ public static class AccessRules
         var path = http.Request.Path.Value ?? "";
         var audit = new AuditRecord("access.denied", "endpoint", $"{http.Request.Method} {(path.Length > 200 ? path[..200] : path)}", "无权访问");
         await http.RequestServices.GetRequiredService<AuditTrail>().RecordRefusal(audit, why, http.RequestAborted);
-        return Refusal.Of("no-duty", $"当前岗位“{caller.PostTitle}”没有这项权限，请切换岗位或联系安全管理员。").WithStatus(403);
+        return Refusal.Of("no-duty", $"当前岗位“{caller.PostTitle}”没有该项权限，请切换岗位或联系安全管理员。").WithStatus(403);
     }
 
     internal static async Task Guard(HttpContext http, RequestDelegate next)
@@ -41,7 +41,7 @@ public static class AccessRules
             var caller = http.RequestServices.GetRequiredService<CallerContext>().Current;
             if (caller.Role is null)
             {
-                await Refusal.Of("signed-out", "您还没有登录，或登录已过期，请重新登录。").WithStatus(401).ExecuteAsync(http);
+                await Refusal.Of("signed-out", "您尚未登录，或登录已过期，请重新登录。").WithStatus(401).ExecuteAsync(http);
                 return;
             }
             if (!caller.May(permission))

@@ -50,7 +50,7 @@ public static class BodyLimits
 
     internal static Task GuardAddress(HttpContext http, RequestDelegate next) =>
         (http.Request.Path.Value?.Length ?? 0) + (http.Request.QueryString.Value?.Length ?? 0) > MaxAddressLength
-            ? Refuse(http, Refusal.Of("address-too-long", "搜索词或者筛选条件太长，请缩短后再试。").WithStatus(414))
+            ? Refuse(http, Refusal.Of("address-too-long", "搜索词或筛选条件过长，请缩短后再试。").WithStatus(414))
             : next(http);
 
     internal static async Task Guard(HttpContext http, RequestDelegate next)

@@ -29,7 +29,7 @@ internal static partial class EmbeddingSites
                 Setting,
                 typeof(string),
                 invalidSites.Select(site =>
-                    $"{Setting} 里的“{site}”不能用。请写网站的地址，不带路径，例如 https://www.example.gov.cn；不许任何网站嵌入的，只写 none"
+                    $"{Setting} 中的“{site}”无效。请填写网站的地址，不带路径，例如 https://www.example.gov.cn；如禁止任何网站嵌入，请填写 none"
                 )
             );
     }

@@ -193,7 +193,7 @@ public static class FormFields
     public const int FirstYear = 1900;
 
     /// <summary>The message for a day before <see cref="FirstYear"/>.</summary>
-    public static string DescribeWrongYear(string label) => $"{label}的年份不对，请写全四位数字。";
+    public static string DescribeWrongYear(string label) => $"{label}的年份不正确，请填写四位数字。";
 
     /// <summary>Why a value does not fit a field, or null.</summary>
     public static string? CheckValue(FormFieldAttribute formField, object? value, DateOnly? today) =>

@@ -80,4 +80,4 @@ public sealed class OutboundConnection(string networks)
 }
 
 /// <summary>An <see cref="OutboundConnection"/> may not call an address. The message is for users and does not reveal what the name resolves to.</summary>
-public sealed class RefusedAddressException() : IOException("这个地址不在允许连接的范围内。内网的地址和不加密的连接，请运维人员先把它列入允许的网段");
+public sealed class RefusedAddressException() : IOException("该地址不在允许连接的范围内。内网的地址和不加密的连接，请运维人员先将其列入允许的网段");

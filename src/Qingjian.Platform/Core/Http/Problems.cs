@@ -4,11 +4,11 @@ namespace Qingjian.Platform.Core.Http;
 public static class Problems
 {
     /// <summary>A user who is viewing several enterprises must choose the one to act for.</summary>
-    internal static readonly Refusal ChooseEnterprise = Refusal.Of("choose-enterprise", "现在看的是多家企业，请先在页面上方选定一家，再办理该事项。");
+    internal static readonly Refusal ChooseEnterprise = Refusal.Of("choose-enterprise", "当前显示多家企业，请先在页面上方选定一家，再办理该事项。");
 
     /// <summary>Only the reserve of the disk is left.</summary>
     internal static readonly Refusal DiskReserved = Refusal
-        .Of("disk-full", "服务器的磁盘快满了，上传和导出已经暂停，这次没有保存。请保留原件，告诉系统管理员腾出空间后再试。")
+        .Of("disk-full", "服务器的磁盘空间不足，上传和导出已经暂停，本次未保存。请保留原件，告知系统管理员腾出空间后再试。")
         .WithStatus(507);
 
     /// <summary>Answers a request with a refusal. This is for middleware; a handler returns its refusal.</summary>

@@ -53,7 +53,7 @@ public static class Proxies
             Setting,
             typeof(IPNetwork),
             wrong.Select(text =>
-                $"{Setting} 里的“{text}”不能用。请写代理服务器的地址（例如 10.0.0.5）或者它所在的网段（例如 10.0.0.0/24），不写域名，也不能包括所有地址"
+                $"{Setting} 中的“{text}”无效。请填写代理服务器的地址（例如 10.0.0.5）或它所在的网段（例如 10.0.0.0/24），不能填写域名，也不能包括所有地址"
             )
         );
     }

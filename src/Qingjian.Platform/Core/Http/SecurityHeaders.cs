@@ -63,8 +63,8 @@ internal static class SecurityHeaders
         if (!foreign && !lacksPageHeader)
             return next(http);
         var advice = foreign
-            ? "请刷新页面再试；一直这样的，请系统管理员检查代理服务器的设置。"
-            : "请刷新页面再试；程序调用时，请带上 Authorization 或者 X-Requested-With: qingjian 请求头。";
+            ? "请刷新页面再试；如问题持续，请系统管理员检查代理服务器的设置。"
+            : "请刷新页面再试；程序调用时，请带上 Authorization 或 X-Requested-With: qingjian 请求头。";
         return Refusal.Of("foreign-origin", $"请求不是从本系统页面发出的，已拒绝。{advice}").WithStatus(403).ExecuteAsync(http);
     }
 }

@@ -26,10 +26,10 @@ internal sealed class UnhandledErrors(ILogger<UnhandledErrors> log) : IException
             {
                 InnerException: SqliteException { SqliteExtendedErrorCode: KeyInSqlite or UniqueInSqlite }
                     or PostgresException { SqlState: PostgresErrorCodes.UniqueViolation }
-            } => Refusal.Of("changed-by-other", "同样的内容刚被登记，这次没有保存。请刷新后核对，不要重复登记。").WithStatus(409),
+            } => Refusal.Of("changed-by-other", "同样的内容刚被登记，本次未保存。请刷新后核对，请勿重复登记。").WithStatus(409),
             // The PostgreSQL error occurs when a search used text from a place that the text guard does not check.
             _ when exception.GetBaseException() is UnfitTextException or PostgresException { SqlState: PostgresErrorCodes.CharacterNotInRepertoire } => Refusal
-                .Of("bad-request", "提交的内容里有不能保存的控制字符或者残缺的字符。请删去从别处粘贴来的部分，重新输入。")
+                .Of("bad-request", "提交的内容中有不能保存的控制字符或残缺的字符。请删除粘贴的内容，重新输入。")
                 .WithStatus(400),
             // The content is not being refused: a phone or another program sends it again later.
             ClockHeldException => Refusal.Of("clock-held", exception.Message).WithStatus(503),
@@ -37,35 +37,35 @@ internal sealed class UnhandledErrors(ILogger<UnhandledErrors> log) : IException
             BadHttpRequestException { StatusCode: 413 } => BodyLimits.TooLarge(httpContext),
             BadHttpRequestException bad when Where(bad) is { } field => new Refusal(
                 "bad-request",
-                $"提交的内容无法读懂：请检查必填项、数字和日期的写法（{field}）。",
-                new Dictionary<string, string[]> { [field] = ["没有填写、写法不对，或者不该有这一项。"] }
+                $"提交的内容无法识别：请检查必填项、数字和日期的格式（{field}）。",
+                new Dictionary<string, string[]> { [field] = ["该项未填写、格式不正确或不应提交。"] }
             ).WithStatus(bad.StatusCode),
-            BadHttpRequestException bad => Refusal.Of("bad-request", "提交的内容无法读懂：请检查必填项、数字和日期的写法。").WithStatus(bad.StatusCode),
+            BadHttpRequestException bad => Refusal.Of("bad-request", "提交的内容无法识别：请检查必填项、数字和日期的格式。").WithStatus(bad.StatusCode),
             // The first and the last day of the calendar can be typed, and date calculations on them overflow.
             ArgumentOutOfRangeException { TargetSite: { } thrower } when IsCalendarMethod(thrower) => Refusal
-                .Of("bad-request", "日期太早或者太晚，无法计算。请核对年份。")
+                .Of("bad-request", "日期过早或过晚，无法计算。请核对年份。")
                 .WithStatus(400),
             _ when httpContext.RequestServices.GetService<MainDatabase>() is { Damage.IsFound: true } => DatabaseDamage.Refusal.WithStatus(503),
             // The exception's own message is not shown, because it may name a logger of another area.
             DamagedDataException => Refusal
-                .Of("data-damaged", $"这段时间有数据在磁盘上损坏，不能读取。请改查其他时段，并请系统管理员从备份恢复（编号 {httpContext.TraceIdentifier}）。")
+                .Of("data-damaged", $"该时段有数据在磁盘上损坏，不能读取。请改查其他时段，并请系统管理员从备份恢复（编号 {httpContext.TraceIdentifier}）。")
                 .WithStatus(500),
             _ when LostKeyException.IsCauseOf(exception) => Refusal
-                .Of("key-lost", "服务器上的密封密钥丢失，加密保存的内容暂时读不出来，数据本身还在。请系统管理员打开“系统健康”，按提示从备份放回密钥。")
+                .Of("key-lost", "服务器上的密封密钥丢失，加密保存的内容暂时无法读取，数据本身未丢失。请系统管理员打开“系统健康”，按提示从备份放回密钥。")
                 .WithStatus(503),
             DiskReserveException => Problems.DiskReserved,
             _ when exception.IsDiskFull() => Refusal
-                .Of("disk-full", "服务器的磁盘已满，这次没有保存。请保留原件，告诉系统管理员腾出空间后再试。")
+                .Of("disk-full", "服务器的磁盘已满，本次未保存。请保留原件，告知系统管理员腾出空间后再试。")
                 .WithStatus(507),
             _ when exception.IsStoreAway() => Refusal
                 .Of(
                     "store-away",
                     HttpMethods.IsGet(httpContext.Request.Method) || httpContext.Request.Path == "/api/session"
-                        ? $"数据库暂时不能使用，系统正在自动重连。请稍后刷新；几分钟后仍不恢复，请告诉系统管理员（编号 {httpContext.TraceIdentifier}）。"
-                        : "数据库暂时不能使用，还不能确定这一步是否办成。请稍后先刷新核对，再决定是否重试。"
+                        ? $"数据库暂时不能使用，系统正在自动重连。请稍后刷新；几分钟后仍不恢复，请联系系统管理员（编号 {httpContext.TraceIdentifier}）。"
+                        : "数据库暂时不能使用，暂时无法确定本次操作是否成功。请稍后先刷新核对，再决定是否重试。"
                 )
                 .WithStatus(503),
-            _ => Refusal.Of("broken", $"系统出错，已记录（编号 {httpContext.TraceIdentifier}）。请稍后再试；反复出现请告诉系统管理员。").WithStatus(500),
+            _ => Refusal.Of("broken", $"系统出错，已记录（编号 {httpContext.TraceIdentifier}）。请稍后再试；反复出现请联系系统管理员。").WithStatus(500),
         };
         if (answer.Status >= 500 && exception is not ClockHeldException)
             log.LogError(exception, "Request {TraceIdentifier} broke.", httpContext.TraceIdentifier);

@@ -80,7 +80,7 @@ public sealed class LawTable<T>
         }
         catch (JsonException fault)
         {
-            throw new InvalidOperationException($"规则文件 {path} 读不懂：{fault.Message}", fault);
+            throw new InvalidOperationException($"规则文件 {path} 无法读取：{fault.Message}", fault);
         }
     }
 

@@ -45,7 +45,7 @@ public sealed class SettingsStore
     public async Task<Refusal?> CheckChangeable(SettingGroup group, long version, CancellationToken ct) =>
         await LoadState(group, ct) switch
         {
-            { FixedBy: { } source } => Refusal.Of("setting-fixed", $"{group.Title}已由{source} 指定，不能在页面上修改。请在那里修改，或者删去它并重启。"),
+            { FixedBy: { } source } => Refusal.Of("setting-fixed", $"{group.Title}已由{source} 指定，不能在页面上修改。请在该处修改，或删除该配置后重启。"),
             var state when state.Version != version => Refusal.ChangedByOther,
             _ => null,
         };

@@ -39,7 +39,7 @@ internal sealed class DataFolder : IDisposable
         try
         {
             if (File.Exists(Path.Combine(folder, MainDatabase.RestoringFileName)))
-                throw new DataFolderException($"数据目录 {folder} 里的恢复没有做完。请清空这个目录，再恢复一次。");
+                throw new DataFolderException($"数据目录 {folder} 中的恢复未完成。请清空该目录，再恢复一次。");
             lockFile = new FileStream(Path.Combine(folder, "in-use"), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, 0);
             // The process id records who holds the lock, and writing it proves that the folder is writable.
             lockFile.Write(Encoding.ASCII.GetBytes($"{Environment.ProcessId, -20}\n"));
@@ -59,11 +59,11 @@ internal sealed class DataFolder : IDisposable
         new(
             (fault, fault.HResult & 0xFFFF) switch
             {
-                (UnauthorizedAccessException, _) => $"没有权限写数据目录 {folder}。请把目录交给运行清鉴的用户，或用 --Storage:Folder 换一个目录。",
-                (_, WouldBlock) => $"数据目录 {folder} 正由另一个清鉴使用。请先停止它，或用 --Storage:Folder 换一个目录。",
+                (UnauthorizedAccessException, _) => $"没有权限写数据目录 {folder}。请将目录交给运行清鉴的用户，或用 --Storage:Folder 更换目录。",
+                (_, WouldBlock) => $"数据目录 {folder} 正由另一个清鉴使用。请先停止它，或用 --Storage:Folder 更换目录。",
                 (_, NoSpace) => $"数据目录 {folder} 所在的磁盘已满。请腾出空间后再启动。",
-                (_, ReadOnlyDisk) => $"数据目录 {folder} 所在的磁盘是只读的。请检查磁盘的挂载方式，或用 --Storage:Folder 换一个目录。",
-                _ => $"数据目录 {folder} 不能使用（{fault.Message}）。请用 --Storage:Folder 换一个目录。",
+                (_, ReadOnlyDisk) => $"数据目录 {folder} 所在的磁盘是只读的。请检查磁盘的挂载方式，或用 --Storage:Folder 更换目录。",
+                _ => $"数据目录 {folder} 不能使用（{fault.Message}）。请用 --Storage:Folder 更换目录。",
             },
             fault
         );

@@ -16,7 +16,7 @@ public sealed class DatabaseDamage(string folder)
 
     /// <summary>The answer to every request once damage is found.</summary>
     public static Refusal Refusal { get; } =
-        Refusal.Of("database-damaged", "数据库已损坏，系统已停止办理和接收数据。请立即通知系统管理员从备份恢复，不要删除原来的数据。");
+        Refusal.Of("database-damaged", "数据库已损坏，系统已停止办理和接收数据。请立即通知系统管理员从备份恢复，请勿删除原来的数据。");
 
     /// <summary>Completes when this program learns of damage.</summary>
     public Task Found => found.Task;

@@ -1,7 +1,7 @@
 namespace Qingjian.Platform.Core.Storage;
 
 /// <summary>A write was not begun because it would take from the reserve of the disk. It counts as a full disk.</summary>
-public sealed class DiskReserveException() : IOException("磁盘只剩保留空间，它留给登录和报警使用。请腾出空间或者扩容。", hresult: 28);
+public sealed class DiskReserveException() : IOException("磁盘只剩保留空间，仅供登录和报警使用。请腾出空间或扩容。", hresult: 28);
 
 /// <summary>Space on a disk that uploads, exports and backups leave free, so that people can still sign in, work and be notified when space runs out.</summary>
 public static class DiskReserve

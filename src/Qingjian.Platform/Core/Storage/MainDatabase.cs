@@ -43,7 +43,7 @@ public sealed class MainDatabase : IDisposable
         }
         catch (ArgumentException fault)
         {
-            throw InvalidSetting($"Storage:ConnectionString 写得不对（{fault.Message}）");
+            throw InvalidSetting($"Storage:ConnectionString 格式不正确（{fault.Message}）");
         }
 
         static OptionsValidationException InvalidSetting(string sentence) => new("Storage", typeof(StorageOptions), [sentence]);

@@ -25,7 +25,7 @@ public static class MoveMarks
     {
         if (Path.Combine(folder, MovedFileName) is var mark && File.Exists(mark))
             throw new UnfitStoreException(
-                $"数据目录 {folder} 里的 SQLite 数据已经迁到 PostgreSQL（{File.ReadAllText(mark).Trim()}），不能再用。"
+                $"数据目录 {folder} 中的 SQLite 数据已经迁到 PostgreSQL（{File.ReadAllText(mark).Trim()}），不能再用。"
                     + "请设置 Storage:Kind=Postgres 和 Storage:ConnectionString，数据目录不变。"
             );
     }
@@ -33,6 +33,6 @@ public static class MoveMarks
     internal static void EnsureMoveComplete(NpgsqlConnection database)
     {
         if (IsUnderWay(database))
-            throw new UnfitStoreException("这个 PostgreSQL 数据库还在迁入，数据不全。请停止原来的系统，再运行一次 qingjian move，它说“迁移完成”之后再启动。");
+            throw new UnfitStoreException("该 PostgreSQL 数据库仍在迁入，数据不全。请停止原来的系统，再运行一次 qingjian move，提示“迁移完成”之后再启动。");
     }
 }

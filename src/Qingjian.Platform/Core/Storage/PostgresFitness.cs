@@ -23,7 +23,7 @@ public static class PostgresFitness
     {
         if (version.Major < RecommendedMajor)
             throw new UnfitStoreException(
-                $"PostgreSQL 的版本是 {version}，集群需要 {RecommendedMajor} 或更新的版本。请先升级数据库，或者去掉 Cluster:Roles，单机运行。"
+                $"PostgreSQL 的版本是 {version}，集群需要 {RecommendedMajor} 或更新的版本。请先升级数据库，或去掉 Cluster:Roles，单机运行。"
             );
     }
 
@@ -37,7 +37,7 @@ public static class PostgresFitness
         using var command = new NpgsqlCommand(openSchemaSql, connection);
         if (connection.PostgreSqlVersion.Major < 15 && command.ExecuteScalar() is string user)
             throw new UnfitStoreException(
-                $"这个版本的 PostgreSQL 默认允许任何数据库用户在清鉴的库里建表和函数。请以数据库管理员（postgres）连接到库 {connection.Database}，"
+                $"该版本的 PostgreSQL 默认允许任何数据库用户在清鉴的库中建表和函数。请以数据库管理员（postgres）连接到库 {connection.Database}，"
                     + $"执行 REVOKE CREATE ON SCHEMA public FROM PUBLIC; GRANT CREATE ON SCHEMA public TO {user}; 然后再试。"
             );
     }
@@ -51,19 +51,19 @@ public static class PostgresFitness
             throw new UnfitStoreException($"PostgreSQL 的版本是 {connection.PostgreSqlVersion}，需要 {OldestMajor} 或更新的版本。请先升级数据库。");
         if (Show("server_encoding") is not "UTF8" and var encoding)
             throw new UnfitStoreException(
-                $"数据库 {connection.Database} 的编码是 {encoding}，需要 UTF8，否则有的汉字存不进去。"
+                $"数据库 {connection.Database} 的编码是 {encoding}，需要 UTF8，否则有的汉字无法保存。"
                     + "请另建一个库（CREATE DATABASE 库名 OWNER 用户名 TEMPLATE template0 ENCODING 'UTF8';）；已有数据的，用 pg_dump 和 pg_restore 转入。"
             );
         if (!IsOn("data_checksums"))
             throw new UnfitStoreException(
-                "PostgreSQL 没有打开数据校验（data_checksums），磁盘悄悄写坏的数据会发现不了。"
-                    + "请停止 PostgreSQL，以它的系统用户执行 pg_checksums --enable -D 它的数据目录，再启动 PostgreSQL 和清鉴。"
+                "PostgreSQL 未打开数据校验（data_checksums），无法发现磁盘造成的数据损坏。"
+                    + "请停止 PostgreSQL，以其系统用户执行 pg_checksums --enable -D 其数据目录，再启动 PostgreSQL 和清鉴。"
             );
         foreach (var setting in (string[])["fsync", "full_page_writes", "synchronous_commit"])
             if (!IsOn(setting))
                 throw new UnfitStoreException(
-                    $"PostgreSQL 的 {setting} 没有打开，断电会丢失已应答的报文。"
-                        + $"请执行 ALTER SYSTEM SET {setting} = on; SELECT pg_reload_conf();（并检查这个用户和数据库有没有单独的设置），再启动清鉴。"
+                    $"PostgreSQL 的 {setting} 未打开，断电会丢失已应答的报文。"
+                        + $"请执行 ALTER SYSTEM SET {setting} = on; SELECT pg_reload_conf();（并检查该用户和数据库有没有单独的设置），再启动清鉴。"
                 );
 
         bool IsOn(string setting) => Show(setting) is "on" or "remote_apply";

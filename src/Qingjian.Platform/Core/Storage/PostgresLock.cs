@@ -43,7 +43,7 @@ public static class PostgresLock
                 throw LockHeldError(holder);
             if (!notified)
                 notify(
-                    $"数据库正由另一个会话写入（{holder}）。它可能是断电前留下的，PostgreSQL 会在一分钟左右把它清除；最多等待 {timeout.TotalSeconds:0} 秒。"
+                    $"数据库正由另一个会话写入（{holder}）。它可能是断电前留下的，PostgreSQL 会在一分钟左右将其清除；最多等待 {timeout.TotalSeconds:0} 秒。"
                 );
             notified = true;
             await Task.Delay(TimeSpan.FromSeconds(1), ct);
@@ -52,12 +52,12 @@ public static class PostgresLock
 
     /// <summary>The refusal when a lock could not be taken, with who holds it and what to do.</summary>
     public static UnfitStoreException BuildLockError(NpgsqlConnection connection, long key) =>
-        FindHolder(connection, [key]) is { } holder ? LockHeldError(holder) : new("另一个清鉴刚才还在写这个 PostgreSQL 数据库，现在已经放开。请再启动一次。");
+        FindHolder(connection, [key]) is { } holder ? LockHeldError(holder) : new("另一个清鉴刚才还在写该 PostgreSQL 数据库，现已释放。请再启动一次。");
 
     private static UnfitStoreException LockHeldError(Holder holder) =>
         new(
-            $"另一个清鉴正在写这个 PostgreSQL 数据库（{holder}）。请先停止它。"
-                + $"如果它的机器已经断电或断网，请在数据库里执行 SELECT pg_terminate_backend({holder.Pid}); 再启动。"
+            $"另一个清鉴正在写该 PostgreSQL 数据库（{holder}）。请先停止它。"
+                + $"如果其机器已经断电或断网，请在数据库中执行 SELECT pg_terminate_backend({holder.Pid}); 再启动。"
         );
 
     private static Holder? FindHolder(NpgsqlConnection connection, long[] keys)

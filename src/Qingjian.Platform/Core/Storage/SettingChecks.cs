@@ -21,7 +21,7 @@ public static class SettingChecks
             RangeAttribute { Maximum: int.MaxValue } range => $"{key} 不能小于 {range.Minimum}",
             RangeAttribute range => $"{key} 应在 {range.Minimum} 到 {range.Maximum} 之间",
             RequiredAttribute => $"{key} 不能为空",
-            _ => $"{key} 的值不能用，请对照运维手册改正",
+            _ => $"{key} 的值无效，请对照运维手册改正",
         };
 
     private sealed class AnnotationValidator<T>(string section) : IValidateOptions<T>

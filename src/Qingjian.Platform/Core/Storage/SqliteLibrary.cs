@@ -16,7 +16,7 @@ internal static class SqliteLibrary
         if (found >= FirstFixed || BackPorts.Any(port => found.Major == port.Major && found.Minor == port.Minor && found >= port))
             return;
         throw new UnfitStoreException(
-            $"SQLite 库的版本是 {version}，这个版本有一个会损坏数据库的错误（WAL-reset）。"
+            $"SQLite 库的版本是 {version}，该版本有一个会损坏数据库的错误（WAL-reset）。"
                 + "请用本程序自带的 e_sqlite3 库，或换成 3.51.3 以上的版本（3.50.7、3.44.6 也可以），再启动。"
         );
     }

@@ -16,7 +16,7 @@ public sealed record TornLog(string Path, long Offset)
 
     /// <summary>Chinese, for the operator.</summary>
     public override string ToString() =>
-        $"{Path} 从偏移 {Offset} 字节起没有写完或已损坏，这一段不再读取，此前的记录都在。"
+        $"{Path} 从偏移 {Offset} 字节起未写完或已损坏，该段不再读取，此前的记录都在。"
         + "断电、磁盘写满或程序被强行结束后出现一次是正常的；否则请检查磁盘，并请审计管理员做全面核验。";
 
     // Read errors are ignored: the last command to close the database deletes its log, and a failing disk is reported when the store is opened.

@@ -36,7 +36,7 @@ internal static class LaterWork
                 record.KeepBecause("导入以后已经出具文书。");
             // What the program did automatically, such as ending what has expired, does not count as work.
             else if (isChanged && !(entity is not null && laterActivities.Count > 0 && record.Change.HasWrittenValues(record.Entry)))
-                record.KeepBecause("导入以后改动过，或者被后来的导入更改；后来的导入请先撤销。");
+                record.KeepBecause("导入以后改动过，或被后来的导入更改；后来的导入请先撤销。");
         }
     }
 

@@ -43,7 +43,7 @@ internal sealed class Referrers(ModuleDb db, ILookup<string, UndoRule> rules)
             var name = (reference.Table!, reference.Column, GetReferencedValue(record, reference));
             // The referring record is not named, because it may be a sealed case or a planned visit.
             if (storedCounts.GetValueOrDefault(name) > ownCounts.GetValueOrDefault(name) + removedCounts.GetValueOrDefault(name))
-                record.KeepBecause(reference.Why ?? "导入以后已经有别的记录用到它；那些记录也是导入的，请先撤销那次导入。");
+                record.KeepBecause(reference.Why ?? "导入后已被其他记录引用；如引用记录也是导入的，请先撤销相应的导入。");
         }
     }
 

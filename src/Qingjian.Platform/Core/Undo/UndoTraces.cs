@@ -89,7 +89,7 @@ public sealed class UndoTraces
         for (var at = rows.Count - 1; at >= 0; at--)
             if (!await TryCommitUndo(position, at, createAudit, report, ct))
             {
-                var why = "刚有人改动过，或者恢复后与现有的记录重复。请核对后再撤销一次。";
+                var why = "该记录刚被他人修改，或恢复后与现有的记录重复。请核对后再撤销一次。";
                 report.AddKept(new(rows[at].Place, "", Path: null, why), rows[at].Changes.Count);
             }
     }
@@ -182,13 +182,13 @@ public sealed class UndoTraces
         {
             if (!types.TryGetValue(change.Table, out var type))
             {
-                row.Reason ??= new(Place: null, "", Path: null, "这类记录的存放方式已经改变，请在它的页面上更正。");
+                row.Reason ??= new(Place: null, "", Path: null, "该类记录的存放方式已经改变，请在其页面上更正。");
                 continue;
             }
             var key = change.ParseKey(type);
             var entry = await db.FindAsync(type.ClrType, key, ct) is { } found ? db.Entry(found) : null;
             if (entry is null && await IsHidden(type, key, ct))
-                (row.Hidden, row.Reason) = (true, new(Place: null, "", Path: null, "已经不在您可以查看的范围内，请主管它的人员撤销。"));
+                (row.Hidden, row.Reason) = (true, new(Place: null, "", Path: null, "已经不在您可以查看的范围内，请联系主管人员撤销。"));
             else if (entry is { State: not EntityState.Deleted })
             {
                 row.Records.Add(new(change, entry, at));

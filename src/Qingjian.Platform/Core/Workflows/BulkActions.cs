@@ -100,7 +100,7 @@ internal interface IBulkActions
 internal sealed class BulkActions<T>(StateMachine<T> stateMachine) : IBulkActions
     where T : class, IStateful
 {
-    private static readonly Refusal NotFound = Refusal.Of("not-found", "没有找到这条记录，它可能已被移除，或不在您的管辖范围内。");
+    private static readonly Refusal NotFound = Refusal.Of("not-found", "未找到该条记录，可能已被移除，或不在您的管辖范围内。");
 
     public IStateMachine StateMachine => stateMachine;
 

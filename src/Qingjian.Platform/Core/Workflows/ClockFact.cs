@@ -13,5 +13,5 @@ public enum ClockFact
 internal sealed class ClockFactSource : FactSource<ClockFact>
 {
     protected override Task<KnownValue?> Find(ClockFact fact, OpenedForm form) =>
-        Task.FromResult<KnownValue?>(fact == ClockFact.Today ? form.ProposeToday() : new(form.Now, "默认为现在，事后登记的请修改", Path: null));
+        Task.FromResult<KnownValue?>(fact == ClockFact.Today ? form.ProposeToday() : new(form.Now, "默认为当前时间，事后补登时请修改", Path: null));
 }

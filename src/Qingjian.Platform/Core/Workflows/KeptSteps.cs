@@ -30,7 +30,7 @@ internal sealed class KeptSteps(PlatformDb db) : IKeptEvidence
             row => row.Position,
             (row, place) =>
             {
-                check.Add(new IntegrityFault(place, $"{row.ObjectType}/{row.ObjectId}", "这一条记下的办理步骤已不在办理记录里"));
+                check.Add(new IntegrityFault(place, $"{row.ObjectType}/{row.ObjectId}", "该条存证记录的办理步骤已不在办理记录中"));
                 return Task.CompletedTask;
             },
             ct

@@ -32,7 +32,7 @@ public sealed record OpenedForm(IStateful Entity, string? Part, Caller Caller, D
     public object? ReadFieldOf(object? record) => record?.GetType().GetProperty(Field)?.GetValue(record);
 
     /// <summary>Proposes today, for the day of something that is usually entered as it happens.</summary>
-    public KnownValue ProposeToday() => new(Today, "默认为今天，不是今天的请修改", Path: null);
+    public KnownValue ProposeToday() => new(Today, "默认为今天，可按实际日期修改", Path: null);
 
     /// <summary>Returns today if no earlier day is possible, and otherwise null. It is for a day from which a deadline runs or that a paper prints, which
     /// must not be guessed.</summary>

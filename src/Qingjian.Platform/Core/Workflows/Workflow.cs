@@ -339,7 +339,7 @@ public sealed partial class Workflow<T>
         if (request is IHasReason { Reason: var reason })
         {
             if (string.IsNullOrWhiteSpace(reason))
-                return Refusal.OfField("reason-missing", "reason", $"请写明{row.Label}的理由，理由会留在经过里。");
+                return Refusal.OfField("reason-missing", "reason", $"请填写{row.Label}的理由，理由将记入办理经过。");
             work.WithReason(reason);
         }
         if (await row.Guard(services, entity, work) is { } blocked)
@@ -360,7 +360,7 @@ public sealed partial class Workflow<T>
         row.Previews && db.Caller.May(ReadPaper.Reads) ? PreviewAction.PathOf(stateMachine.Type, entity.Id, ToCamelCase(row.Name)) : null;
 
     private Refusal RefuseGuest(ActionDefinition<T> row) =>
-        Refusal.OfCaller("guest-watches", $"这个{stateMachine.Label}由其他单位主办，您可以查看，不能{row.Label}。");
+        Refusal.OfCaller("guest-watches", $"该{stateMachine.Label}由其他单位主办，您可以查看，不能{row.Label}。");
 
     private bool IsViewOnlyGuest(ActionDefinition<T> row, T entity) =>
         entity is IShared && !row.ForGuests && !entity.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal);

@@ -14,11 +14,11 @@ internal sealed class PdfGlyphs
         if (cache.TryGetValue((font, code), out var glyph))
             return glyph;
         if (font is IType3Font)
-            throw UnsupportedContentException.InFont($"用彩色字体或者可变字体印的字“{text}”");
+            throw UnsupportedContentException.InFont($"用彩色字体或可变字体显示的字“{text}”");
         List<PathStep> outline = font.TryGetNormalisedPath(code, out var parts) ? [.. parts.SelectMany(part => part.Commands).Select(ToPathStep)] : [];
         // LibreOffice gives code 0 to the box that stands for a character which no font has.
         if (code == 0 || (outline.Count == 0 && !string.IsNullOrWhiteSpace(text)))
-            throw UnsupportedContentException.InFont(text.Length > 0 ? $"服务器的字体印不出的字“{text}”" : "服务器的字体印不出的字");
+            throw UnsupportedContentException.InFont(text.Length > 0 ? $"服务器的字体无法显示的字“{text}”" : "服务器的字体无法显示的字");
         // The parts of one font are named like BAAAAA+SimSun.
         return cache[(font, code)] = new((font.Name?.Data ?? "").Split('+')[^1], outline, advance);
     }

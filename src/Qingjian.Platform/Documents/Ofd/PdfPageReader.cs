@@ -60,7 +60,7 @@ internal sealed class PdfPageReader(PdfPages file, int number, CropBox crop, Use
     {
         var mode = currentState.FontState.TextRenderingMode;
         if (mode is not (TextRenderingMode.Fill or TextRenderingMode.FillThenStroke or TextRenderingMode.Stroke))
-            throw UnsupportedContentException.InTemplate("隐藏文字或者艺术字");
+            throw UnsupportedContentException.InTemplate("隐藏文字或艺术字");
         var characters = (actualText ?? unicode).EnumerateRunes().Where(IsPrinted).Select(rune => rune.ToString()).ToList();
         actualText = actualText is null ? null : "";
         var glyph = file.Glyphs.GetGlyph(font, code, string.Concat(characters), characterBoundingBox.Width);
@@ -108,10 +108,10 @@ internal sealed class PdfPageReader(PdfPages file, int number, CropBox crop, Use
     {
         base.SetNamedGraphicsState(stateName);
         if (GetCurrentState() is not { SoftMask: null, BlendMode: BlendMode.Normal })
-            throw UnsupportedContentException.InTemplate("渐变透明或者叠色效果");
+            throw UnsupportedContentException.InTemplate("渐变透明或叠色效果");
     }
 
-    public override void PaintShading(NameToken shadingName) => throw UnsupportedContentException.InTemplate("渐变或者图案填充");
+    public override void PaintShading(NameToken shadingName) => throw UnsupportedContentException.InTemplate("渐变或图案填充");
 
     public override void PushState()
     {
@@ -132,7 +132,7 @@ internal sealed class PdfPageReader(PdfPages file, int number, CropBox crop, Use
         // Only a rectangle has the area of the box around it.
         var area = corners.Zip(corners.Skip(1).Concat(corners.Take(1)), (from, to) => from.X * to.Y - to.X * from.Y).Sum() / 2;
         if (path.Skip(1).Any(step => step.Kind is 'B' or 'M') || Math.Abs(area) < box.Area * 0.995)
-            throw UnsupportedContentException.InTemplate("裁成特殊形状的图片或者渐变图形");
+            throw UnsupportedContentException.InTemplate("裁成特殊形状的图片或渐变图形");
         clip = clip.Intersect(box);
     }
 
@@ -231,7 +231,7 @@ internal sealed class PdfPageReader(PdfPages file, int number, CropBox crop, Use
     private Ink InkOf(IColor? colour, double opacity)
     {
         if (colour?.ColorSpace == ColorSpace.Pattern)
-            throw UnsupportedContentException.InTemplate("渐变或者图案填充");
+            throw UnsupportedContentException.InTemplate("渐变或图案填充");
         var (red, green, blue) = colour?.ToRGBValues() ?? (0, 0, 0);
         return new(ToByte(red), ToByte(green), ToByte(blue), ToByte(opacity * groupOpacity));
     }

@@ -30,7 +30,10 @@ internal sealed class PdfPages(
     /// <summary>All that the pages show, or a refusal that names the page and what on it cannot be carried over.</summary>
     public static Outcome<IReadOnlyList<PrintedPage>> Read(byte[] pdf)
     {
-        var unreadable = Refusal.Of("seal-pdf-unreadable", "文书的 PDF 读不出来，不能加盖电子印章。请系统管理员检查 LibreOffice 和字体；急用的请打印后盖章。");
+        var unreadable = Refusal.Of(
+            "seal-pdf-unreadable",
+            "文书的 PDF 无法读取，不能加盖电子印章。请系统管理员检查 LibreOffice 和字体；如急需使用，请打印后盖章。"
+        );
         var pages = new List<PrintedPage>();
         try
         {
@@ -63,7 +66,7 @@ internal sealed class PdfPages(
         if (rotation.Value != 0)
             throw UnsupportedContentException.InTemplate("旋转的页面");
         if (dictionary.TryGet<ArrayToken>(NameToken.Annots, PdfScanner, out var annotations) && !annotations.Data.All(IsLink))
-            throw UnsupportedContentException.InTemplate("批注或者可填写的控件");
+            throw UnsupportedContentException.InTemplate("批注或可填写的控件");
         var sheet = new PageBox(0, 0, cropBox.Bounds.Width * MillimetresInPoint, cropBox.Bounds.Height * MillimetresInPoint);
         var toSheet = initialMatrix.Multiply(TransformationMatrix.FromValues(MillimetresInPoint, 0, 0, -MillimetresInPoint, 0, sheet.Height));
         return new(sheet.Width, sheet.Height, new PdfPageReader(this, pageNumber, cropBox, userSpaceUnit, toSheet, sheet).Process(pageNumber, operations));

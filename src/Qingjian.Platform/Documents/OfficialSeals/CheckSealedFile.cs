@@ -37,7 +37,7 @@ internal static class CheckSealedFile
             .MapPost("/check-file", Handle)
             .Open()
             .WithMetadata(new RequestSizeLimitAttribute(MaxBytes))
-            .LimitPerHour(CallsPerHour, "核验文件的次数太多，请过一小时再试，或者改用文书上的核验码。")
+            .LimitPerHour(CallsPerHour, "核验过于频繁，请一小时后再试，或改用文书上的核验码。")
             .WithSummary("核验盖有电子印章的文件，请求体为 PDF 或者 OFD 文件本身");
 
     private static async Task<Outcome<Answer>> Handle(HttpRequest request, PlatformDb db, SigningKeys keys, CancellationToken ct)
@@ -54,7 +54,7 @@ internal static class CheckSealedFile
         }
         catch (OperationCanceledException) when (!ct.IsCancellationRequested)
         {
-            return Refusal.Of("upload-slow", "文件没有及时传完，请换一个网络再试。").WithStatus(StatusCodes.Status408RequestTimeout);
+            return Refusal.Of("upload-slow", "文件未及时传完，请更换网络再试。").WithStatus(StatusCodes.Status408RequestTimeout);
         }
         finally
         {
@@ -74,7 +74,7 @@ internal static class CheckSealedFile
         )
             return Unconfirmed(
                 SignatureVerdict.Foreign,
-                "文件完整，用的也是本机关的证书，但系统里没有它的用印记录。印章的样张就是这样；不是样张的，请向文书上写明的机关核实。"
+                "文件完整，用的也是本机关的证书，但系统中没有其用印记录。印章样张属于此类情况；如不是样张，请向文书上写明的机关核实。"
             );
         var head = await CheckPaper.BuildResult(db, await IssuedPapers.ToIssued(db, paper, ct), ct);
         var origin = stamped.SealName.Contains(AgencySeals.SelfMadeMark, StringComparison.Ordinal) ? "所盖的是本机关自制的印章，不是制章单位制发的。" : "";

@@ -82,7 +82,7 @@ internal sealed class ChangeSignedCopy(
             return Refusal.OfField("too-many-files", "fileIds", $"一份签章件最多 {MaxFiles} 个文件。请扫描成一个 PDF 后上传。");
         var scans = (await files.Find(ids, ct)).OrderBy(file => ids.IndexOf(file.Id)).ToList();
         if (scans.Count != ids.Count)
-            return Refusal.OfField("no-file", "fileIds", "没有找到上传的文件，请重新上传。");
+            return Refusal.OfField("no-file", "fileIds", "未找到上传的文件，请重新上传。");
         foreach (var scan in scans)
             if (await binder.CheckScan(scan, "fileIds", ct) is { } unfit)
                 return unfit;

@@ -24,7 +24,7 @@ internal static class JoinScans
         // The caller can open the result, so it must hold nothing that somebody else uploaded.
         var scans = (await files.Find(ids, ct)).Where(file => db.Caller.Is(file.By)).OrderBy(file => ids.IndexOf(file.Id)).ToList();
         if (scans.Count != ids.Count)
-            return Refusal.OfField("no-file", "fileIds", "没有找到上传的文件，请重新上传。");
+            return Refusal.OfField("no-file", "fileIds", "未找到上传的文件，请重新上传。");
         if (scans.Sum(scan => scan.Size) > FileKinds.MaxBytes)
             return Refusal.OfField("file-too-large", "fileIds", $"各页合计超过 {FileKinds.MaxBytes >> 20} MB，请降低分辨率后重新扫描。");
         if (!(await binder.JoinScans(scans, "fileIds", ct)).Try(out var pdf, out var why))

@@ -18,7 +18,7 @@ internal sealed class VerifiedKey(SignerCertificate certificate, SignMessage sig
 {
     public static readonly Refusal WrongSignature = Refusal.Of(
         "signing-wrong",
-        "得到的签名没有通过验证，没有使用。设备或者签章服务里的密钥可能已经更换，请在“签名密钥”中导入与它对应的证书。"
+        "得到的签名未通过验证，未予使用。设备或签章服务中的密钥可能已经更换，请在“签名密钥”中导入与它对应的证书。"
     );
 
     public SignerCertificate Certificate => certificate;

@@ -49,7 +49,7 @@ public sealed class SignerCertificate
         at > View.NotAfter
             ? Refusal.Of("certificate-expired", $"证书已于{FormatMinute(View.NotAfter)}到期，不能盖章。请向电子认证机构办理续期，再在“签名密钥”中导入新证书。")
         : at < View.NotBefore
-            ? Refusal.Of("certificate-early", $"证书从{FormatMinute(View.NotBefore)}起才有效，现在不能使用。请届时再办；已过这个时间的，请核对服务器的时钟。")
+            ? Refusal.Of("certificate-early", $"证书自{FormatMinute(View.NotBefore)}起生效，现在不能使用。请届时办理；如已过该时间，请核对服务器的时钟。")
         : null;
 
     internal static SignerCertificate FromText(string text) => new([.. text.Split(' ').Select(each => new X509Certificate(Convert.FromBase64String(each)))]);

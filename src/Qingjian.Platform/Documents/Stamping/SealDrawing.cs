@@ -21,15 +21,15 @@ internal sealed class SealDrawing(PaperFaces faces)
         if (SealPicture.CheckWidth(millimetres) is { } why)
             return why;
         if (name.Count is < 2 or > MaxNameLength)
-            return Refusal.Of("seal-name-length", $"自动绘制的印章，单位名称须为 2 到 {MaxNameLength} 个字。名称更长的，请上传印模。");
+            return Refusal.Of("seal-name-length", $"自动绘制的印章，单位名称须为 2 到 {MaxNameLength} 个字。如名称更长，请上传印模。");
         if (line.Count > MaxLineLength)
-            return Refusal.OfField("seal-line-length", "lowerLine", $"印章下方的文字最多 {MaxLineLength} 个字。更长的，请上传印模。");
+            return Refusal.OfField("seal-line-length", "lowerLine", $"印章下方的文字最多 {MaxLineLength} 个字。如更长，请上传印模。");
         var songFamily = (await faces.Refresh(ct)).FirstOrDefault(each => each.Face.Name == "宋体")?.By;
         if (await FontFiles.FindCoveringFont(string.Concat(name.Concat(line)), songFamily, ct) is not { } font)
-            return Refusal.Of("seal-no-font", "服务器上没有印得出这些字的中文字体，不能自动绘制印章。请上传印模。");
+            return Refusal.Of("seal-no-font", "服务器上没有包含这些文字的中文字体，不能自动绘制印章。请上传印模。");
         return Files.Photo.CanDecode("image/png")
             ? Draw(name, line, $"@{font.Path}[{font.Index}]", millimetres)
-            : Refusal.Of("picture-no-decoder", "这台服务器不能处理图片。请系统管理员重新安装清鉴。");
+            : Refusal.Of("picture-no-decoder", "该服务器不能处理图片。请系统管理员重新安装清鉴。");
     }
 
     private static SealPicture Draw(List<string> name, List<string> line, string font, int millimetres)

@@ -22,10 +22,10 @@ internal static partial class SealPlacement
     public static Outcome<SealPlace> Find(IReadOnlyList<PrintedPage> pages, SealPicture picture, string agency)
     {
         if (PictureSize.Of(picture.Png) is not { } size)
-            return Refusal.Of("seal-picture-damaged", "印章的图样打不开。请重新上传印模。");
+            return Refusal.Of("seal-picture-damaged", "印章的图样无法打开。请重新上传印模。");
         var (width, height) = ((double)picture.Millimetres, (double)picture.Millimetres * size.Height / size.Width);
         if (pages.Any(page => page.Width < width + 2 * Edge || page.Height < height + 2 * Edge))
-            return Refusal.Of("seal-no-room", "文书的纸张太小，盖不下这枚印章。请在“文书模板”里改用 A4 纸。");
+            return Refusal.Of("seal-no-room", "文书的纸张过小，无法容纳该印章。请在“文书模板”中改用 A4 纸。");
         var (name, lines) = (KeepLetters(agency), pages.Select(GroupIntoLines).ToList());
 
         // The paper's own 落款 comes before those of its annexes. A 落款 that the text merely quotes is at the left.

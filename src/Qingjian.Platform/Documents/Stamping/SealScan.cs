@@ -21,7 +21,7 @@ public static class SealScan
             return why;
         var type = FileKinds.DetectType(upload.AsSpan(0, Math.Min(upload.Length, FileKinds.HeadBytes)), "");
         if (type is null || !FileKinds.IsInlineImage(type))
-            return RefuseFile("seal-picture-kind", "印模须是 JPG、PNG、TIFF、WebP 或者 HEIC 图片。扫描仪存成 PDF 或者 BMP 的，请改存为 JPG。");
+            return RefuseFile("seal-picture-kind", "印模须是 JPG、PNG、TIFF、WebP 或 HEIC 图片。如扫描仪存成 PDF 或 BMP，请改存为 JPG。");
         try
         {
             return Photo.Decode(new MemoryStream(upload), type, LongestSide * 2 / 3, (picture, _) => ExtractImprint(picture, millimetres));
@@ -39,7 +39,7 @@ public static class SealScan
         var (redness, rowWidth) = (ComputeRedness(picture), (int)picture.Width);
         var patches = FindPatches(redness, rowWidth);
         if (patches.Count == 0)
-            return RefuseFile("seal-picture-no-red", "图片里找不到红色的印章。请用红色印泥盖在白纸上，彩色扫描或者拍照后上传。");
+            return RefuseFile("seal-picture-no-red", "图片中未找到红色的印章。请用红色印泥盖在白纸上，彩色扫描或拍照后上传。");
         // Where the rim has gaps, its parts still reach into each other's boxes.
         var box = patches.MaxBy(patch => patch.Area);
         for (PageBox before = default; box != before; )
@@ -49,7 +49,7 @@ public static class SealScan
         }
         var (width, height) = ((int)box.Width, (int)box.Height);
         if (Math.Max(width, height) < MinSide)
-            return RefuseFile("seal-picture-small", "图片里的印章太小，盖出来看不清。请用 300 dpi 扫描，或者靠近一些拍照。");
+            return RefuseFile("seal-picture-small", "图片中的印章过小，加盖后不清晰。请用 300 dpi 扫描，或靠近一些拍照。");
         var levels = new byte[width * height];
         for (var row = 0; row < height; row++)
             Array.Copy(redness, ((int)box.Top + row) * rowWidth + (int)box.Left, levels, row * width, width);
@@ -61,7 +61,7 @@ public static class SealScan
         if (Math.Max(width, height) > 1.7 * Math.Min(width, height) || inked.Length > levels.Length * 0.7 || corners > inked.Length / 20)
             return RefuseFile(
                 "seal-picture-shape",
-                "图片里的红色部分不像一枚圆形或者椭圆形的印章。请在白纸上只盖一枚，正对着拍照或者扫描，不要拍进红色的桌面或者垫板。"
+                "图片中的红色部分不是一枚完整的圆形或椭圆形的印章。请在白纸上只盖一枚，正对着拍照或扫描，请勿拍进红色的桌面或垫板。"
             );
 
         // A pale imprint comes out as strong as a fresh one.

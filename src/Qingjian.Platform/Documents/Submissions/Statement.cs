@@ -47,7 +47,7 @@ internal sealed class Statement(string bodySha256, IAgencies agencies, IEnterpri
                     new("收到时间", $"{BeijingTime.ClockOf(db.Now):yyyy-MM-dd HH:mm:ss}"),
                     new("签署人", db.Caller.Name),
                     new("填报人", submission?.FilledBy ?? db.Caller.Name),
-                    new("报送内容摘要", $"SHA-256 {bodySha256}"),
+                    new("报送内容校验值", $"SHA-256 {bodySha256}"),
                 ]
             )
         ).ToJson();

@@ -12,7 +12,7 @@ internal static class SubmissionStateMachine
         .UserAction<SendBack, ReasonRequest>("send-back", "退回", Permission.SignStatements, Transition.From(Waiting).To(SentBack))
         // A withdrawal states nothing, so it needs no signature itself.
         .UserAction<EmptyRequest>("withdraw", "撤回", Permission.SignedIn, Transition.From(Waiting).To(Withdrawn), (submission, caller) =>
-            caller.Is(submission.FilledById) ? null : Refusal.OfCaller("submission-filler", "报送件由填报人撤回；不同意的请退回。")
+            caller.Is(submission.FilledById) ? null : Refusal.OfCaller("submission-filler", "报送件由填报人撤回；如不同意，请退回。")
         );
 
     /// <summary>退回: the reason goes to whoever filled it in.</summary>

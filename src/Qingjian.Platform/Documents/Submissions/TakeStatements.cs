@@ -80,7 +80,7 @@ internal static class TakeStatements
                 each.RoutePattern.RawText == kept.Pattern && each.Metadata.GetMetadata<HttpMethodMetadata>()?.HttpMethods.Contains(kept.Method) == true
             );
         if (endpoint is null)
-            return Refusal.Of("submission-outdated", "系统升级后这类报送件须重新填报，请退回填报人。");
+            return Refusal.Of("submission-outdated", "系统升级后该类报送件须重新填报，请退回填报人。");
         var body = Encoding.UTF8.GetBytes(kept.Body);
         http.Request.Method = kept.Method;
         http.Request.RouteValues = new RouteValueDictionary(kept.Route.ToDictionary(value => value.Key, object? (value) => value.Value));
@@ -120,7 +120,7 @@ internal static class TakeStatements
         var workflow = http.RequestServices.GetRequiredService<Workflow<Submission>>();
         await workflow.Commit(submission, workflow.BeginCreate(submission, "fill", "填报", ct));
         return TypedResults.Json(
-            new Kept(submission.Id, "已填好，等企业负责人签署；签署后才算报送。"),
+            new Kept(submission.Id, "已填写完毕，待企业负责人签署后方可报送。"),
             GetJsonOptions(http),
             statusCode: StatusCodes.Status202Accepted
         );

@@ -17,7 +17,7 @@ internal static class ExportEvidence
         ["type"] = new("类型", r => DescribeType(r.Entry.Type), 16),
         ["at"] = new("时间", r => r.Entry.At, 20),
         ["actor"] = new("经办", r => r.Entry.Actor == "system" ? "系统" : r.Entry.ActorName, 14),
-        ["sha256"] = new("摘要（SHA-256）", r => r.Entry.Sha256, 66),
+        ["sha256"] = new("校验值（SHA-256）", r => r.Entry.Sha256, 66),
         ["state"] = new(
             "状态",
             r =>

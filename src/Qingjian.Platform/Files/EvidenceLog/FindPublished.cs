@@ -13,7 +13,7 @@ internal static class FindPublished
     private static async Task<Outcome<StableLogPosition>> Handle(string sha256, PlatformDb db, CancellationToken ct)
     {
         if (sha256.Length != 64 || !sha256.All(char.IsAsciiHexDigit))
-            return Refusal.OfField("digest", "sha256", "摘要应为 64 位十六进制数（0-9、a-f）。");
+            return Refusal.OfField("digest", "sha256", "校验值应为 64 位十六进制数（0-9、a-f）。");
         var digest = sha256.ToLowerInvariant();
         // The log is public and belongs to no area.
         var found = await db

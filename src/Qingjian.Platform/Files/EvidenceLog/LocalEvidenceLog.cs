@@ -119,7 +119,7 @@ internal sealed class LocalEvidenceLog(MainDatabase database, SharedLog shared, 
     private EvidenceLogBrokenException MarkKeyLost()
     {
         _keyLost = true;
-        return new("存证密钥丢失，日志不能续写。请把备份中的 keys/evidence 放回数据目录，再重新启动。");
+        return new("存证密钥丢失，日志不能续写。请将备份中的 keys/evidence 放回数据目录，再重新启动。");
     }
 
     // The newest key was lost, or an earlier version made another in its place.
@@ -215,7 +215,7 @@ internal sealed class LocalEvidenceLog(MainDatabase database, SharedLog shared, 
         }
     }
 
-    private void MarkWaiting() => (_state, _why) = (LogState.Waiting, "另一个程序正在写这份日志");
+    private void MarkWaiting() => (_state, _why) = (LogState.Waiting, "另一个程序正在写该日志");
 
     public void Dispose() => Close(null);
 }

@@ -57,12 +57,12 @@ internal static class LogEndpoints
     {
         head = null;
         if (tree is not (null or "sha256" or "sm3"))
-            return Refusal.Of("log-tree", "没有这种树；可用 sha256，启用后还可用 sm3。");
+            return Refusal.Of("log-tree", "未找到该树；可用 sha256，启用后还可用 sm3。");
         var log = evidenceLog.Current;
         head = log?.Trees.Contains(tree ?? "sha256") == true ? log.Head(tree) : null;
         return head is null ? Refusal.Of("log-closed", "存证日志暂时不可用，请稍后再试。").WithStatus(StatusCodes.Status503ServiceUnavailable) : null;
     }
 
     private static Refusal NoSuchPosition(SignedCheckpoint head) =>
-        Refusal.Of("log-place", $"没有这个位置：日志最新检查点共 {head.Checkpoint.Size} 条，序号从 0 起。").WithStatus(StatusCodes.Status404NotFound);
+        Refusal.Of("log-place", $"未找到该位置：日志最新检查点共 {head.Checkpoint.Size} 条，序号从 0 起。").WithStatus(StatusCodes.Status404NotFound);
 }

@@ -22,7 +22,7 @@ internal sealed class WriteBundle(PlatformDb db, FileStore files, LocalEvidenceL
         var rows = await LoadEnteredRows([request.About, .. request.Further, .. request.Files.Select(static id => new EvidenceObject("file", id))], ct);
         rows.RemoveAll(row => request.Withheld.Contains(row.Id) || request.Withheld.Contains(row.Sha256));
         if (rows.Count == 0)
-            return Refusal.Of("no-evidence", "这个对象还没有存证条目，无法生成证据包。");
+            return Refusal.Of("no-evidence", "该对象尚无存证条目，无法生成证据包。");
         if (rows.Exists(static row => row.LogIndex is null))
             return EntriesWaiting;
 

@@ -71,7 +71,7 @@ internal static class ExportsModule
             return Refusal.NotFound;
         if (!files.Has(export))
             return Refusal
-                .Of("export-no-file", export.Failure ?? (export.Size is null ? "这份导出没有完成，请在“我的导出”中查看进度。" : FileGone))
+                .Of("export-no-file", export.Failure ?? (export.Size is null ? "该导出未完成，请在“我的导出”中查看进度。" : FileGone))
                 .WithStatus(422);
         if (export.MayShow(await db.ListCasesSealedFromCaller(ct)))
             return Refusal.Of("export-no-file", RightsChanged).WithStatus(422);

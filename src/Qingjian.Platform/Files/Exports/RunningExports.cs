@@ -50,11 +50,11 @@ internal sealed class RunningExports(
                 StoredAs = NewId.Make(),
             };
             if (await db.QueryOwnExports().CountAsync() >= MaxKept)
-                return Refusal.Of("exports-kept", $"“我的导出”最多保留{MaxKept}份。请在页面顶部打开它，删除不再需要的，再重新导出。");
+                return Refusal.Of("exports-kept", $"“我的导出”最多保留{MaxKept}份。请在页面顶部打开该列表，删除不再需要的文件后重新导出。");
             if (!await TryHoldAny(Enumerable.Range(0, MaxOfPerson).Select(place => $"export place {place} of {export.PersonId}")))
-                return Refusal.Of("exports-running", $"您已有{MaxOfPerson}份表格正在导出。请等它们完成，或者在页面顶部的“我的导出”中取消一份。");
+                return Refusal.Of("exports-running", $"您已有{MaxOfPerson}份表格正在导出。请等它们完成，或在页面顶部的“我的导出”中取消一份。");
             if (!await TryHoldAny(Enumerable.Range(0, MaxInAll).Select(place => $"export place {place}")) || !await TryHoldAny([KeptExport.LeaseOf(export.Id)]))
-                return Refusal.Of("exports-busy", $"系统最多同时导出{MaxInAll}份大表，现在已满。请稍后再试，或者缩小筛选范围。");
+                return Refusal.Of("exports-busy", $"系统最多同时导出{MaxInAll}份大表，现在已满。请稍后再试，或缩小筛选范围。");
             db.Add(export);
             await db.Commit(new AuditRecord("export.background", "list", export.Id, $"转入后台导出{export.Title}"), CancellationToken.None);
             var work = running[export.Id] = Task.Run(() => Supervise(export, call, heldLeases));
@@ -157,7 +157,7 @@ internal sealed class RunningExports(
         }
         catch (Exception fault) when (fault is DiskReserveException || fault.IsDiskFull())
         {
-            return "服务器的磁盘空间不足，文件没有保存。请告诉系统管理员腾出空间，再重新导出。";
+            return "服务器的磁盘空间不足，文件未保存。请联系系统管理员腾出空间，再重新导出。";
         }
         finally
         {

@@ -9,8 +9,8 @@ public sealed class MediaServerException(string sentence, Exception? reason = nu
 internal sealed class MediaConnection(IOptions<MediaOptions> options) : IDisposable
 {
     public const string DisabledMessage =
-            "还没有启用视频服务，不能看实时画面、视频连线和留存录像片段；其他功能不受影响。系统管理员可以在“系统设置 › 视频服务”中启用。",
-        NoAnswerMessage = "视频服务没有应答，暂时不能看实时画面和视频连线。请稍后再试；一直这样的，请系统管理员查看“系统健康”。";
+            "尚未启用视频服务，无法查看实时画面、进行视频连线和留存录像片段；其他功能不受影响。系统管理员可以在“系统设置 › 视频服务”中启用。",
+        NoAnswerMessage = "视频服务未应答，实时画面和视频连线暂不可用。请稍后再试；如问题持续，请系统管理员查看“系统健康”。";
 
     private readonly string ownPassword = NewPassword();
     private readonly HttpClient http = new(

@@ -7,7 +7,7 @@ namespace Qingjian.Platform.Files.Media;
 internal sealed class MediaHealth(IOptions<MediaOptions> options, MediaServer server, MediaConnection connection, MediaProcess process, Node node)
     : IHealthSource
 {
-    public const string NotInstalled = "服务器上没有安装 MediaMTX。请机房人员把 1.17 版的 mediamtx 文件放到 /usr/local/bin，不用重启。";
+    public const string NotInstalled = "服务器上未安装 MediaMTX。请机房人员将 1.17 版的 mediamtx 文件放到 /usr/local/bin，无需重启。";
 
     public async Task<IReadOnlyList<HealthPart>> CheckHealth(CancellationToken ct)
     {
@@ -17,7 +17,7 @@ internal sealed class MediaHealth(IOptions<MediaOptions> options, MediaServer se
         var part = new HealthPart(
             "视频服务",
             HealthLevel.Sound,
-            advice is null ? "运行中" : "没有应答",
+            advice is null ? "运行中" : "未应答",
             $"实时画面和视频连线使用 {options.Value.Port} 端口（UDP 和 TCP）。"
         )
         {
@@ -31,7 +31,7 @@ internal sealed class MediaHealth(IOptions<MediaOptions> options, MediaServer se
             part.WorsenIf(
                 ports.Length > 0,
                 HealthLevel.Doubtful,
-                $"这一版 MediaMTX 另外开放了用不到的端口（{ports}）。请机房人员换用 1.17 版，或者用防火墙挡住它们。"
+                $"该版本 MediaMTX 另外开放了不需要的端口（{ports}）。请机房人员换用 1.17 版，或用防火墙挡住它们。"
             ),
         ];
     }
@@ -60,16 +60,16 @@ internal sealed class MediaHealth(IOptions<MediaOptions> options, MediaServer se
         if (!settings.Enabled || await server.CheckAvailable(ct) is null)
             return null;
         if (node.Clustered && settings.Password.Length == 0)
-            return "各个程序没有共同的视频服务口令。请重新保存一次本项设置；写在配置文件里的，请加上 Media:Password。";
+            return "各个程序没有共同的视频服务密码。请重新保存一次本项设置；如写在配置文件中，请加上 Media:Password。";
         if (!MediaProcess.IsThisMachine(settings.Machine))
-            return $"连不上 {settings.Machine} 的 {settings.ControlPort} 至 {settings.ControlPort + 2} 端口。请检查那台服务器上的清鉴、MediaMTX 和防火墙。";
+            return $"无法连接 {settings.Machine} 的 {settings.ControlPort} 至 {settings.ControlPort + 2} 端口。请检查那台服务器上的清鉴、MediaMTX 和防火墙。";
         return process switch
         {
             { Installed: null } => NotInstalled,
             { Failure: { } failure } when failure.Contains("already in use", StringComparison.Ordinal) =>
-                $"端口被别的程序占用，请换一个端口或者停掉那个程序：{failure}",
-            { Failure: { } failure } => $"MediaMTX 没能启动，请核对它是 1.17 版、可以执行：{failure}",
-            _ => node.Clustered ? "正在启动，请稍候。有多台服务器的，请填写运行视频服务的那一台的内网地址。" : "正在启动，请稍候。",
+                $"端口被其他程序占用，请更换端口或停止该程序：{failure}",
+            { Failure: { } failure } => $"MediaMTX 未能启动，请确认其为 1.17 版、可以执行：{failure}",
+            _ => node.Clustered ? "正在启动，请稍候。如有多台服务器，请填写运行视频服务的那一台的内网地址。" : "正在启动，请稍候。",
         };
     }
 }

@@ -29,7 +29,7 @@ public sealed class MediaRelay
     internal MediaRelay(MediaConnection connection, MediaSessions sessions, CallerContext caller, AuditTrail auditTrail) =>
         (this.connection, this.sessions, this.caller, this.auditTrail) = (connection, sessions, caller, auditTrail);
 
-    private static Refusal UnreadableOffer => Refusal.Of("media-offer", "没能建立视频连接。请刷新页面再试，或者换用新版浏览器。");
+    private static Refusal UnreadableOffer => Refusal.Of("media-offer", "未能建立视频连接。请刷新页面再试，或换用新版浏览器。");
 
     /// <summary>Lets the caller receive a stream. The action is audited when a session opens, and not at its renewals.</summary>
     public Task<Outcome<MediaAnswer>> Watch(string path, MediaOffer offer, AuditRecord audit, CancellationToken ct) =>
@@ -62,7 +62,7 @@ public sealed class MediaRelay
             if (offer is { Sdp: null, Session: { } session })
                 return await sessions.Renew(new(session, path, query), ct)
                     ? new MediaAnswer(session, Sdp: null)
-                    : Refusal.Of("media-interrupted", "画面中断了，正在重新连接。");
+                    : Refusal.Of("media-interrupted", "画面已中断，正在重新连接。");
             if (offer.Sdp is not { Length: > 0 and <= LongestOffer } sdp)
                 return UnreadableOffer;
             // The browser calls the media server, never the other way round: an offer must not make it send packets to addresses of the sender's choice.
@@ -86,9 +86,9 @@ public sealed class MediaRelay
 
     private static Refusal ToRefusal(HttpResponseMessage answer, string responseText) =>
         answer.StatusCode == HttpStatusCode.NotFound || responseText.Contains("timed out", StringComparison.Ordinal)
-            ? Refusal.Of("media-waiting", "还没有收到画面，正在等待。")
+            ? Refusal.Of("media-waiting", "尚未收到画面，正在等待。")
         : responseText.Contains("codec", StringComparison.Ordinal)
-            ? Refusal.Of("media-codec", "这个浏览器不支持该视频的编码。请换用新版浏览器；是摄像机的，请把它的编码改为 H.264。")
+            ? Refusal.Of("media-codec", "该浏览器不支持该视频的编码。请换用新版浏览器；如为摄像机画面，请将其编码改为 H.264。")
         : answer.StatusCode == HttpStatusCode.BadRequest ? UnreadableOffer
         : throw MediaConnection.ToException(answer);
 }

@@ -18,8 +18,8 @@ internal static class MediaSettings
     internal sealed record Request(
         long Version,
         [FormField("启用视频服务", Optional = true)] bool Enabled,
-        [FormField("视频端口", Hint = "画面和声音走这个端口，不经过网页的代理服务器。UDP 和 TCP 都要开放。")] int Port,
-        [FormField("外网地址", Optional = true, Hint = "手机从外网连入的，填写防火墙对外的 IP 地址，并把同一个端口映射到服务器。只在内网使用的不填。")]
+        [FormField("视频端口", Hint = "画面和声音通过该端口传输，不经过网页的代理服务器。UDP 和 TCP 均须开放。")] int Port,
+        [FormField("外网地址", Optional = true, Hint = "手机从外网连入的，填写防火墙对外的 IP 地址，并将同一个端口映射到服务器。仅在内网使用时无需填写。")]
             string Hosts,
         [FormField("运行视频服务的服务器", Optional = true, Hint = "集群有多台服务器的，填写其中一台的内网 IP 地址。")] string? Machine = null
     );
@@ -42,7 +42,7 @@ internal static class MediaSettings
             return RefuseField("port", "请填写 1024 至 65535 之间没有被占用的端口，一般用 8189。");
         var hosts = UserInput.Text(request.Hosts).Replace('。', '.').Split([',', '，', '、', ';', '；', ' '], StringSplitOptions.RemoveEmptyEntries);
         if (hosts.Length > 8 || Array.Exists(hosts, host => Uri.CheckHostName(host) == UriHostNameType.Unknown))
-            return RefuseField("hosts", "请只填域名或者 IP 地址，不带 https:// 和端口；最多 8 个，用逗号隔开。");
+            return RefuseField("hosts", "请只填域名或 IP 地址，不带 https:// 和端口；最多 8 个，用逗号隔开。");
         var machine = IPAddress.Loopback;
         if (node.Clustered && request.Machine is { Length: > 0 } typed && !(IPAddress.TryParse(UserInput.Text(typed), out machine) && IsHostAddress(machine)))
             return RefuseField("machine", "请填写集群中一台服务器的内网 IP 地址，例如 10.0.0.11。");

@@ -62,8 +62,8 @@ internal static class UploadRoom
     }
 
     private static Refusal RefuseOverBudget() =>
-        Refusal.Of("upload-budget", $"今天能收的照片和录像已经到了上限，这个文件没有收下。{ComplaintReceivedText}明天凭查询码补传。").WithStatus(429);
+        Refusal.Of("upload-budget", $"今日接收的照片和录像已达上限，该文件未能上传。{ComplaintReceivedText}明天凭查询码补传。").WithStatus(429);
 
     private static Refusal RefuseDiskFull() =>
-        Refusal.Of("disk-full", $"现在不能接收照片和录像，这个文件没有收下。{ComplaintReceivedText}过几天凭查询码补传。").WithStatus(507);
+        Refusal.Of("disk-full", $"暂时无法接收照片和录像，该文件未能上传。{ComplaintReceivedText}几天后凭查询码补传。").WithStatus(507);
 }

@@ -10,7 +10,7 @@ internal static class ArcGisShapes
     {
         var factory = ClosingFactory.Instance;
         if ((JsonShapes.FindMember(shape, "curveRings") ?? JsonShapes.FindMember(shape, "curvePaths")) is not null)
-            throw new ShapeException(Refusal.Of("shape-curves", "文件里的图形含有圆弧。请先把圆弧加密成折线，或者导出为 Shapefile。"));
+            throw new ShapeException(Refusal.Of("shape-curves", "文件中的图形含有圆弧。请先将圆弧加密成折线，或导出为 Shapefile。"));
         return JsonShapes.FindMember(shape, "rings") is { } rings ? Outlines.NestRings(rings.EnumerateArray().Select(ReadCorners))
             : JsonShapes.FindMember(shape, "paths") is { } paths
                 ? factory.BuildGeometry(paths.EnumerateArray().Select(path => factory.CreateLineString(ReadCorners(path))))

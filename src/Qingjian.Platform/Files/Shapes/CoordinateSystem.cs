@@ -13,7 +13,7 @@ internal sealed partial record CoordinateSystem(string Words, bool DatumIsKnown,
     public const string Beijing54 = "1954年北京坐标系（北京54）",
         Xian80 = "1980西安坐标系（西安80）";
 
-    private const string Advice = "请向提供文件的单位（一般是自然资源部门）要一份2000国家大地坐标系（CGCS2000）的。";
+    private const string Advice = "请向提供文件的单位（一般是自然资源部门）索取2000国家大地坐标系（CGCS2000）的文件。";
 
     public static CoordinateSystem Undeclared { get; } = new("", DatumIsKnown: false);
     private static readonly CoordinateSystem OtherSystem = new("其他经纬度", DatumIsKnown: false);
@@ -104,7 +104,7 @@ internal sealed partial record CoordinateSystem(string Words, bool DatumIsKnown,
         );
 
     private static ShapeException OtherProjection() =>
-        new(Refusal.Of("shape-projection", "文件用的投影不是高斯-克吕格或者Web墨卡托，本系统不能换算。请导出为CGCS2000经纬度后再选择。"));
+        new(Refusal.Of("shape-projection", "文件用的投影不是高斯-克吕格或Web墨卡托，本系统不能换算。请导出为CGCS2000经纬度后再选择。"));
 
     public static ShapeException OtherDatum(string name) =>
         new(Refusal.Of("shape-datum", $"文件用的是{name}，直接使用会偏差几十米到上百米，换算又需要当地的转换参数。{Advice}"));

@@ -66,7 +66,7 @@ internal static partial class CornerList
                 return [.. groups.Select(group => new Coordinate(group[first], group[first + 1]))];
         }
         if (numbers.Count % 2 == 1)
-            throw new ShapeException(Refusal.Of("shape-odd", $"共有{numbers.Count}个数，配不成对：有的点缺少经度或者纬度，或者夹有别的数字，请核对。"));
+            throw new ShapeException(Refusal.Of("shape-odd", $"共有{numbers.Count}个数，无法配对：有的点缺少经度或纬度，或夹有其他数字，请核对。"));
         // No layout fits. The code that converts these pairs reports which of them lies outside China.
         return [.. numbers.Chunk(2).Select(pair => new Coordinate(pair[0], pair[1]))];
     }

@@ -56,7 +56,7 @@ internal static class EsriShapes
             var length = 2L * BinaryPrimitives.ReadInt32BigEndian(shp.AsSpan(at + 4));
             var content = at + 8;
             if (length < 4 || content + length > shp.Length || (ReadInt32(content) is var recordKind && recordKind != 0 && recordKind != kind))
-                throw new ShapeException(Refusal.Of("shape-broken", "Shapefile 的 .shp 文件不完整或者已损坏，请重新导出后再压缩。"));
+                throw new ShapeException(Refusal.Of("shape-broken", "Shapefile 的 .shp 文件不完整或已损坏，请重新导出后再压缩。"));
             // Lines and polygons count their parts and their points, sets of points only their points.
             var counts = (recordKind % 10) switch
             {

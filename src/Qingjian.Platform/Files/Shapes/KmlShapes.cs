@@ -22,7 +22,7 @@ internal static partial class KmlShapes
             return GpxShapes.Read(gpx);
         var marks = FindDescendants(file, "Placemark").ToList();
         if (marks.Count == 0 && FindDescendants(file, "NetworkLink").Any())
-            throw new ShapeException(Refusal.Of("shape-linked", "这个文件只是指向别处的链接，里面没有图形。请在地图软件里把图形本身另存为 KML。"));
+            throw new ShapeException(Refusal.Of("shape-linked", "该文件只是指向别处的链接，其中没有图形。请在地图软件中将图形本身另存为 KML。"));
         return marks.Count > ShapeReader.MaxShapes
             ? throw new ShapeException(ShapeReader.TooLarge)
             : CoordinateSystem.Undeclared.ToDegrees(marks.ConvertAll(mark => new Shape(Properties(mark), ClosingFactory.ReadOrNull(() => GeometryOf(mark)))));

@@ -28,7 +28,7 @@ public static class Outlines
     private const double LoopShare = 0.01;
 
     internal static Refusal TooLarge { get; } =
-        Refusal.Of("shape-too-large", $"一个图形最多{MaxCorners / 10_000}万个点、{MaxParts}块，请先抽稀，或者分成几个图形。");
+        Refusal.Of("shape-too-large", $"一个图形最多{MaxCorners / 10_000}万个点、{MaxParts}块，请先抽稀，或分成几个图形。");
 
     /// <summary>The union of the polygons, each without its holes. Where there are only lines, they have to close.</summary>
     public static Outcome<Geometry> BuildArea(Geometry drawn)
@@ -40,7 +40,7 @@ public static class Outlines
         {
             var lines = JoinLines(geometry);
             if (lines.Count == 0)
-                return Refusal.Of("shape-no-area", "只有点，没有找到封闭的边界。请导出面，每圈至少三个点。");
+                return Refusal.Of("shape-no-area", "只有点，未找到封闭的边界。请导出面，每圈至少三个点。");
             if (lines.Find(line => line.NumPoints < 3 || line.StartPoint.Distance(line.EndPoint) > OpenShare * line.Length) is { } open)
                 return Refusal.Of(
                     "shape-no-area",
@@ -54,9 +54,9 @@ public static class Outlines
         foreach (var shell in polygons.Select(polygon => ClosingFactory.Instance.CreatePolygon(polygon.Shell)))
             if (new IsValidOp(shell).ValidationError is { } crossing && GeometryFixer.Fix(shell).Area is > 0 and var repairedArea)
                 if (Math.Abs(repairedArea - shell.Area) > 2 * LoopShare * repairedArea)
-                    return Refusal.Of("shape-crossed", $"边界在{FormatCorner(crossing.Coordinate)}附近与自己交叉，请核对拐点的顺序和数值。");
+                    return Refusal.Of("shape-crossed", $"边界在{FormatCorner(crossing.Coordinate)}附近自相交，请核对拐点的顺序和数值。");
         var union = OverlayNGRobust.Union(polygons.ConvertAll(polygon => GeometryFixer.Fix(polygon)));
-        return union is { Area: > 0 } ? CheckAndRound(union) : Refusal.Of("shape-no-area", "这些点重合或者在一条直线上，围不成面，请核对。");
+        return union is { Area: > 0 } ? CheckAndRound(union) : Refusal.Of("shape-no-area", "这些点重合或在一条直线上，无法围成面，请核对。");
     }
 
     /// <summary>The parts of a line in whatever order and direction, joined where their ends meet.</summary>
@@ -73,8 +73,8 @@ public static class Outlines
         return Refusal.Of(
             "shape-parted",
             end.Equals2D(other)
-                ? $"这条线在{FormatCorner(end)}分叉。请每个分支写一行，各有自己的编码。"
-                : $"这条线断成{lines.Count}段，{FormatCorner(end)}处与下一段相距{FormatDistance(end, other)}。请把断开处连上，或者每段写一行，各有自己的编码。"
+                ? $"该条线在{FormatCorner(end)}分叉。请每个分支写一行，各有自己的编码。"
+                : $"该条线断成{lines.Count}段，{FormatCorner(end)}处与下一段相距{FormatDistance(end, other)}。请将断开处连上，或每段写一行，各有自己的编码。"
         );
 
         static Coordinate[] Ends(LineString line) => [line.StartPoint.Coordinate, line.EndPoint.Coordinate];
@@ -132,7 +132,7 @@ public static class Outlines
     private static Refusal RefuseAbroad(Coordinate corner) =>
         Refusal.Of(
             "shape-abroad",
-            $"坐标{FormatCorner(corner)}不在中国范围内{(new Coordinates(corner.Y, corner.X).AreInChina ? "，经度和纬度好像写反了" : "")}，请用先经度后纬度的十进制度。"
+            $"坐标{FormatCorner(corner)}不在中国范围内{(new Coordinates(corner.Y, corner.X).AreInChina ? "，经度和纬度可能填反" : "")}，请用先经度后纬度的十进制度。"
         );
 
     private static string FormatCorner(Coordinate corner) => string.Create(CultureInfo.InvariantCulture, $"（{corner.X:0.######}，{corner.Y:0.######}）");

@@ -18,19 +18,16 @@ public static class ShapeReader
     private static readonly string[] Endings = [".shp", ".kml", ".gpx", ".geojson", ".topojson", ".json"];
 
     internal static Refusal Unreadable { get; } =
-        Refusal.Of("shape-unreadable", "读不出这个文件里的图形。请选择 GeoJSON、TopoJSON、KML、KMZ、GPX 文件，或者把 Shapefile 的各个文件压成一个 zip。");
+        Refusal.Of("shape-unreadable", "无法识别该文件中的图形。请选择 GeoJSON、TopoJSON、KML、KMZ、GPX 文件，或将 Shapefile 的各个文件压缩为一个 zip。");
 
     internal static Refusal TooLarge { get; } =
-        Refusal.Of("shape-too-large", $"文件太大：一次最多{MaxShapes}个图形、{MaxCorners / 10_000}万个点。请只导出本地区，或者先抽稀再导出。");
+        Refusal.Of("shape-too-large", $"文件过大：一次最多{MaxShapes}个图形、{MaxCorners / 10_000}万个点。请只导出本地区，或先抽稀再导出。");
 
     internal static Refusal NoSystem { get; } =
-        Refusal.Of(
-            "shape-no-system",
-            "文件里的坐标以米为单位，但没有写明投影，无法换算。Shapefile 请把同名的 .prj 一起压进去；其他格式请导出为CGCS2000经纬度。"
-        );
+        Refusal.Of("shape-no-system", "文件中的坐标以米为单位，但未写明投影，无法换算。Shapefile 请将同名的 .prj 一并压缩；其他格式请导出为CGCS2000经纬度。");
 
     private static Refusal DatabaseRefusal =>
-        Refusal.Of("shape-database", "这是地理数据库或者别的数据库文件，本系统不能读取。请把要用的图层导出为 Shapefile 或者 KML。");
+        Refusal.Of("shape-database", "这是地理数据库或其他数据库文件，本系统不能读取。请将要用的图层导出为 Shapefile 或 KML。");
 
     /// <summary>The features of a file, or why it cannot be read.</summary>
     public static Outcome<ShapeLayer> Read(byte[] file) => RequireDegrees(ReadAllowingMetres(file));
@@ -44,11 +41,11 @@ public static class ShapeReader
             file switch
             {
                 { Length: > LargestFile } => throw new ShapeException(
-                    Refusal.Of("border-too-large", $"文件超过{LargestFile >> 20} MB。请压成 zip，或者只导出本地区。")
+                    Refusal.Of("border-too-large", $"文件超过{LargestFile >> 20} MB。请压缩为 zip，或只导出本地区。")
                 ),
                 [(byte)'P', (byte)'K', 3, 4, ..] => FromZip(file),
                 [(byte)'R', (byte)'a', (byte)'r', (byte)'!', ..] or [(byte)'7', (byte)'z', 0xBC, 0xAF, ..] => throw new ShapeException(
-                    Refusal.Of("shape-archive", "rar 和 7z 压缩包打不开。请解压后重新压成 zip。")
+                    Refusal.Of("shape-archive", "rar 和 7z 压缩包无法打开。请解压后重新压缩为 zip。")
                 ),
                 _ => CheckUnsupportedFormat(file) is { } why ? throw new ShapeException(why) : FromText(EncodedText.Read(file) ?? ""),
             }
@@ -64,10 +61,10 @@ public static class ShapeReader
 
     /// <summary>Refuses a map file whose first bytes show an unsupported format; null otherwise.</summary>
     internal static Refusal? CheckUnsupportedFormat(ReadOnlySpan<byte> head) =>
-        head is [0, 0, 0x27, 0x0A, ..] ? Refusal.Of("shape-incomplete", "Shapefile 由几个文件组成。请把同名的 .shp、.dbf 和 .prj 一起压成一个 zip 再选择。")
+        head is [0, 0, 0x27, 0x0A, ..] ? Refusal.Of("shape-incomplete", "Shapefile 由几个文件组成。请将同名的 .shp、.dbf 和 .prj 一起压缩为一个 zip 再选择。")
         : head.StartsWith("SQLite format 3"u8) ? DatabaseRefusal
         : (head.StartsWith("AC10"u8) && head is [_, _, _, _, _, _, 0, ..]) || IsDxf(head.TrimStart(" "u8))
-            ? Refusal.Of("shape-drawing", "这是 CAD 图纸，本系统不能读取。请让制图单位导出 Shapefile、KML，或者拐点坐标表。")
+            ? Refusal.Of("shape-drawing", "这是 CAD 图纸，本系统不能读取。请制图单位导出 Shapefile、KML，或拐点坐标表。")
         : null;
 
     private static bool IsDxf(ReadOnlySpan<byte> head) => head.StartsWith("0\r\nSECTION"u8) || head.StartsWith("0\nSECTION"u8);
@@ -113,7 +110,7 @@ public static class ShapeReader
                 entries.Exists(entry => entry.Name.EndsWith(".gdbtable", StringComparison.OrdinalIgnoreCase)) ? DatabaseRefusal : Unreadable
             );
         if (found.Count > MaxLayers)
-            throw new ShapeException(Refusal.Of("shape-layers", $"压缩包里有{found.Count}个图层，一次最多{MaxLayers}个。请只把要用的图层压在一起。"));
+            throw new ShapeException(Refusal.Of("shape-layers", $"压缩包中有{found.Count}个图层，一次最多{MaxLayers}个。请只将要用的图层一并压缩。"));
         var layers = found.ConvertAll(entry =>
             ending == ".shp"
                 ? EsriShapes.Read(Unpack(entry), UnpackSibling(entry, ".dbf"), UnpackSibling(entry, ".prj"))

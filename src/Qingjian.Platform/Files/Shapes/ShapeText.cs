@@ -30,7 +30,7 @@ public sealed partial record ShapeText(Geometry Geometry, string How)
             Geometry.ConvertCorners((east, north) => Projections.FromGaussKruger((east % 1e6) - FalseEasting, north, meridian)),
             string.Create(
                 CultureInfo.InvariantCulture,
-                $"{How}平面坐标已按CGCS2000高斯-克吕格投影（中央经线{meridian:0.####}°）换算；西安80、北京54的坐标不能这样用，会偏差几十米以上。"
+                $"{How}平面坐标已按CGCS2000高斯-克吕格投影（中央经线{meridian:0.####}°）换算；西安80、北京54的坐标不适用此换算，会偏差几十米以上。"
             )
         )
         {
@@ -54,7 +54,7 @@ public sealed partial record ShapeText(Geometry Geometry, string How)
     {
         ArgumentNullException.ThrowIfNull(typed);
         if (typed.Length is LongestOfficeCell or LongestOfficeCell - 1 && typed[^1] != ')')
-            return Refusal.Of("shape-cut", $"表格软件的一格最多{LongestOfficeCell}个字，后面的点已被截掉。请上传原来的地图文件，或者每个拐点写一行。");
+            return Refusal.Of("shape-cut", $"表格软件的单元格最多{LongestOfficeCell}个字，后面的点已被截断。请上传原来的地图文件，或每个拐点写一行。");
         try
         {
             var pieces = UserInput.ToHalfWidth(typed).Split(RowSeparator).Select(piece => ParsePiece(piece, area)).ToList();
@@ -77,7 +77,7 @@ public sealed partial record ShapeText(Geometry Geometry, string How)
         }
     }
 
-    private static Refusal BrokenText => Refusal.Of("shape-unreadable", "坐标文本不完整或者写法不对：括号没有配对、缺少数字，或者含有圆弧。请重新导出。");
+    private static Refusal BrokenText => Refusal.Of("shape-unreadable", "坐标文本不完整或格式不正确：括号没有配对、缺少数字，或含有圆弧。请重新导出。");
 
     private static ShapeText ParsePiece(string text, bool area)
     {

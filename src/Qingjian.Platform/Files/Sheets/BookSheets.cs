@@ -40,7 +40,7 @@ internal static class BookSheets
                 var survey = surveys.GetValueOrDefault(book.Name ?? "") ?? new(book.RowCount, [], []);
                 cells += (long)survey.Rows * Math.Clamp(book.FieldCount, 1, SheetReader.MaxColumns);
                 if (survey.Rows > LastRow || book.FieldCount > LastColumn || cells > MaxCells)
-                    return Refusal.Of("sheet-too-large", "表格的范围太大，多半是很远的地方还有单元格。请只把有内容的部分复制到新的工作簿，再上传。");
+                    return Refusal.Of("sheet-too-large", "表格的范围过大，可能存在远离数据区域的单元格。请只将有内容的部分复制到新的工作簿，再上传。");
                 if (!ReadRows(book, survey, new(from1904), budget).Try(out var rows, out var why))
                     return why;
                 if (rows.Count > 0)
@@ -50,7 +50,7 @@ internal static class BookSheets
         }
         catch (InvalidPasswordException)
         {
-            return Refusal.Of("sheet-password", "文件设有打开密码，读不了。请在Excel或WPS中去掉密码，保存后再上传。");
+            return Refusal.Of("sheet-password", "文件设有打开密码，无法读取。请在Excel或WPS中去掉密码，保存后再上传。");
         }
     }
 

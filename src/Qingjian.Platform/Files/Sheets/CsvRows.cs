@@ -46,6 +46,6 @@ internal static class CsvRows
     // Only a record's first fault is reported, so the second case is known by the line break that Read appends.
     private static Refusal? RefuseOpenQuote(CsvMalformedRecord record) =>
         (record.Reason == CsvMalformedReason.TextAfterClosingQuote && record.RawRecord.AsSpan().ContainsAny('\r', '\n')) || record.RawRecord.EndsWith('\n')
-            ? Refusal.Of("sheet-quotation", $"第{record.LineNumber}行的引号没有成对，后面的内容会读错。请用Excel或WPS打开，另存为xlsx后再上传。")
+            ? Refusal.Of("sheet-quotation", $"第{record.LineNumber}行的引号没有成对，后续内容无法正确读取。请用Excel或WPS打开，另存为xlsx后再上传。")
             : null;
 }

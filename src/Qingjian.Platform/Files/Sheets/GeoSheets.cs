@@ -51,7 +51,7 @@ public static class GeoSheets
     }
 
     private static Refusal Refuse() =>
-        Refusal.Of("sheet-unreadable", "这个文件里没有带坐标的点、线或者面。请导出GeoJSON的要素集（FeatureCollection）、KML或者Shapefile，或者上传表格。");
+        Refusal.Of("sheet-unreadable", "该文件中没有带坐标的点、线或面。请导出GeoJSON的要素集（FeatureCollection）、KML或Shapefile，或上传表格。");
 
     private static Dictionary<string, string> Row(Shape shape)
     {

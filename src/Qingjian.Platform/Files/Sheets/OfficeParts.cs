@@ -27,7 +27,7 @@ internal sealed class OfficeParts(Stream content) : IDisposable
         if (zip.Entries.Count > MaxParts || unpacked > SheetBudget.MaxUnpacked)
             return Refusal.Of(
                 "sheet-too-large",
-                $"文件解开后超过{SheetBudget.MaxUnpacked >> 20} MB，或者部件多于{MaxParts}个。请删去图片和用不到的工作表，或者分成几个文件上传。"
+                $"文件解压后超过{SheetBudget.MaxUnpacked >> 20} MB，或部件多于{MaxParts}个。请删去图片和不需要的工作表，或分成几个文件上传。"
             );
         return unpacked > budget.Most ? SheetBudget.Exceeded : null;
     }

@@ -16,7 +16,7 @@ internal sealed class SheetBudget(long fileBytes)
         letters;
 
     public static Refusal Exceeded { get; } =
-        Refusal.Of("sheet-too-large", $"文件展开后的内容超过文件本身的{Ratio}倍，或者单元格太多。请只把有内容的部分复制到新的工作簿，或者分成几个文件上传。");
+        Refusal.Of("sheet-too-large", $"文件展开后的内容超过文件本身的{Ratio}倍，或单元格过多。请只将有内容的部分复制到新的工作簿，或分成几个文件上传。");
 
     /// <summary>Bytes that this file may unpack to, and characters that its cells may hold.</summary>
     public long Most { get; } = Math.Min(MaxUnpacked, BaseAllowance + (Ratio * fileBytes));

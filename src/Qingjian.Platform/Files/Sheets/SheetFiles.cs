@@ -38,7 +38,7 @@ public static class SheetFiles
         }
         var entries = zip.Entries.Where(entry => entry.Name.Length > 0 && !IsJunkFile(entry.FullName)).ToList();
         if (entries.Count > MaxFiles)
-            yield return new(name, Refusal.Of("sheet-too-large", $"压缩包里有{entries.Count}个文件，一次最多{MaxFiles}个，请分开压缩。"));
+            yield return new(name, Refusal.Of("sheet-too-large", $"压缩包中有{entries.Count}个文件，一次最多{MaxFiles}个，请分开压缩。"));
         else if (entries.Sum(entry => (double)entry.Length) > MaxFileBytes + ((double)Ratio * content.Length))
             yield return new(name, SheetBudget.Exceeded);
         else
@@ -83,7 +83,7 @@ public static class SheetFiles
         }
         catch (Exception fault) when (fault is InvalidDataException or EndOfStreamException)
         {
-            return Refusal.Of("sheet-unreadable", "压缩包里的这个文件解不开，可能设有密码或者没有传完整。请解压后再上传。");
+            return Refusal.Of("sheet-unreadable", "压缩包中的该文件无法解压，可能设有密码或传输不完整。请解压后再上传。");
         }
     }
 }

@@ -46,7 +46,7 @@ public static class SheetKind
             : RefuseKind("压缩包，请先解压");
     }
 
-    private static Refusal RefuseKind(string kindName) => Refusal.Of("sheet-unreadable", $"这个文件是{kindName}，不是表格。请用Excel或WPS另存为xlsx后再上传。");
+    private static Refusal RefuseKind(string kindName) => Refusal.Of("sheet-unreadable", $"该文件是{kindName}，不是表格。请用Excel或WPS另存为xlsx后再上传。");
 
     private static byte[] ReadHead(Stream content)
     {

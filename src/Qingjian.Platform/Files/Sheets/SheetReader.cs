@@ -51,7 +51,7 @@ public static class SheetReader
                 : ReadText(content, budget);
             if (!read.Try(out var tables, out var why))
                 return why;
-            return tables.Count > 0 ? tables : Refusal.Of("sheet-empty", "文件里没有填写内容的工作表，请下载模板填写后再上传。");
+            return tables.Count > 0 ? tables : Refusal.Of("sheet-empty", "文件中没有填写内容的工作表，请下载模板填写后再上传。");
         }
         catch (SheetBudget.SpentException)
         {
@@ -66,7 +66,7 @@ public static class SheetReader
         {
             return Refusal.Of(
                 "sheet-unreadable",
-                "文件不是可以读取的 xlsx、xls 或 csv 表格，可能没有传完整。请用 Excel 或 WPS 打开另存为 xlsx 后再上传；Word 的 doc 文件请另存为 docx。"
+                "文件不是可以读取的 xlsx、xls 或 csv 表格，可能传输不完整。请用 Excel 或 WPS 打开另存为 xlsx 后再上传；Word 的 doc 文件请另存为 docx。"
             );
         }
     }
@@ -77,10 +77,7 @@ public static class SheetReader
             return TooLarge();
         var bytes = ReadAllBytes(content);
         if (EncodedText.Read(bytes) is not { } text || text.Contains('\0', StringComparison.Ordinal))
-            return Refusal.Of(
-                "sheet-unreadable",
-                "文件的文字编码无法识别，可能混用了几种编码，或者不是表格。请用Excel或WPS打开，改正乱码，另存为xlsx后再上传。"
-            );
+            return Refusal.Of("sheet-unreadable", "文件的文字编码无法识别，可能混用了几种编码，或不是表格。请用Excel或WPS打开，改正乱码，另存为xlsx后再上传。");
         if (text.AsSpan().TrimStart() is ['<', ..])
         {
             if (ShapeReader.IsXmlMap(text))
@@ -88,9 +85,9 @@ public static class SheetReader
             if (PageSheets.Read(text, budget) is { Count: > 0 } tables)
                 return tables;
             if (text.Contains("<html", StringComparison.OrdinalIgnoreCase))
-                return Refusal.Of("sheet-unreadable", "这个文件是网页，里面没有表格。请用Excel或WPS另存为xlsx后再上传。");
+                return Refusal.Of("sheet-unreadable", "该文件是网页，其中没有表格。请用Excel或WPS另存为xlsx后再上传。");
             if (text.AsSpan().TrimStart().StartsWith("<?xml", StringComparison.Ordinal))
-                return Refusal.Of("sheet-unreadable", "这个文件是XML，里面没有可以读取的表格。请用Excel或WPS打开，另存为xlsx后再上传。");
+                return Refusal.Of("sheet-unreadable", "该文件是XML，其中没有可读取的表格。请用Excel或WPS打开，另存为xlsx后再上传。");
         }
         if (text.AsSpan().TrimStart() is ['{', ..])
             return GeoSheets.ToTables(ShapeReader.ReadAllowingMetres(bytes));
@@ -114,5 +111,5 @@ public static class SheetReader
     internal static Refusal CellTooLong(string where) =>
         Refusal.Of("sheet-too-large", $"{where}有单元格超过{LongestCell / 10_000}万个字符。请检查引号是否成对；较长的边界请改用地图文件上传。");
 
-    internal static Refusal TooLarge() => Refusal.Of("sheet-too-large", $"表格太大：一次最多{MaxRows}行。请分成几个文件上传。");
+    internal static Refusal TooLarge() => Refusal.Of("sheet-too-large", $"表格过大：一次最多{MaxRows}行。请分成几个文件上传。");
 }

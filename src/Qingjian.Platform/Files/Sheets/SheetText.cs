@@ -15,10 +15,10 @@ public static partial class SheetText
 
     /// <summary>Explains why a cell holds no usable text and how to fix it; null for a valid cell.</summary>
     public static string? CheckCell(string text) =>
-        text == Uncomputed ? "这一格的公式没有计算结果。请用Excel或WPS打开文件，保存一次后再上传。"
-        : IsError(text) ? $"这一格是公式错误{text}，请改正公式或者直接填写内容。"
-        : text.Contains("DISPIMG(\"", StringComparison.Ordinal) ? "这一格是嵌在单元格里的图片，图片不能导入，请改写成文字。"
-        : text.Contains('\uFFFD', StringComparison.Ordinal) ? "这一格有乱码，多半是从别的编码的文件里粘贴来的，请重新填写。"
+        text == Uncomputed ? "该单元格的公式未计算结果。请用Excel或WPS打开文件，保存一次后再上传。"
+        : IsError(text) ? $"该单元格是公式错误{text}，请改正公式或直接填写内容。"
+        : text.Contains("DISPIMG(\"", StringComparison.Ordinal) ? "该单元格是嵌在单元格中的图片，图片不能导入，请改写成文字。"
+        : text.Contains('\uFFFD', StringComparison.Ordinal) ? "该单元格有乱码，可能是从其他编码的文件中粘贴来的，请重新填写。"
         : null;
 
     /// <summary>Text for a csv file, whose cells have no type: what an office program could take for a formula gets a leading apostrophe.</summary>

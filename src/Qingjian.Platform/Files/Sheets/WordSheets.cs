@@ -26,7 +26,7 @@ internal static class WordSheets
                     tables.Add(table);
                 titles = [];
             }
-        return tables.Count > 0 ? tables : Refusal.Of("sheet-unreadable", "这个Word文档里没有表格。表格是图片的，请向对方要Excel文件，或者照着填入模板。");
+        return tables.Count > 0 ? tables : Refusal.Of("sheet-unreadable", "这个Word文档中没有表格。如表格为图片，请向对方索取Excel文件，或对照填入模板。");
     }
 
     private static SheetTable ReadTable(XElement table, string name, List<string> titles, SheetBudget budget)

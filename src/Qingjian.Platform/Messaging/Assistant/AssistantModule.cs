@@ -13,10 +13,10 @@ internal static class AssistantModule
         services
             .AddOptions<AssistantOptions>()
             .BindConfiguration("Assistant")
-            .Validate(settings => Networks.AreReadable(settings.Networks), "Assistant:Networks 应是用逗号隔开的 IP 地址或者网段。")
+            .Validate(settings => Networks.AreReadable(settings.Networks), "Assistant:Networks 应是用逗号隔开的 IP 地址或网段。")
             .Validate(
                 settings => settings.Address == "" || settings.Endpoint() is not null,
-                "Assistant:Address 应以 https:// 或者 http:// 开头，不带账号和参数。"
+                "Assistant:Address 应以 https:// 或 http:// 开头，不带账号和参数。"
             )
             .Validate(
                 settings => settings is { WaitSeconds: >= 1 and <= 600, AtOnce: >= 1 },

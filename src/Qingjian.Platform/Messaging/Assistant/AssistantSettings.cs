@@ -106,15 +106,15 @@ internal static class AssistantSettings
             MaxTokens = request.MaxTokens,
         };
         if (settings.Address.Length > 300 || settings.Endpoint() is not { } endpoint)
-            return RefuseField("address", "请填写以 https:// 或者 http:// 开头的服务地址，不带账号、密钥和问号后面的内容。");
+            return RefuseField("address", "请填写以 https:// 或 http:// 开头的服务地址，不带账号、密钥和问号后面的内容。");
         if (settings.Enabled && new OutboundConnection(settings.Networks).Refuses(endpoint.DnsSafeHost, listedOnly: endpoint.Scheme == Uri.UriSchemeHttp))
             return RefuseField("address", ModelRefusals.Address.Message);
         if (settings.Model.Length is 0 or > 200)
-            return RefuseField("model", "请照提供服务的单位所给的写法填写模型名称。");
+            return RefuseField("model", "请按服务提供单位给出的名称填写模型名称。");
         if (request.Key is null && stored.Key != "" && settings.Origin() != stored.Origin())
-            return RefuseField("key", "服务地址换了，请重新填写密钥。原来的密钥不会发给新的地址。");
+            return RefuseField("key", "服务地址已变更，请重新填写密钥。原来的密钥不会发给新的地址。");
         if (settings.Key.Length > 2000 || settings.Key.Any(sign => sign is <= ' ' or > '~'))
-            return RefuseField("key", "密钥里不应有空格、汉字和全角字符，请重新复制。");
+            return RefuseField("key", "密钥中不应有空格、汉字和全角字符，请重新复制。");
         return settings switch
         {
             { WaitSeconds: < 1 or > 600 } => RefuseField("waitSeconds", "最长等待应在 1 至 600 秒之间。"),

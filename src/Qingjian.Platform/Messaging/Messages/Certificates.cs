@@ -26,7 +26,7 @@ internal sealed class Certificates(TimeProvider clock)
             null => null,
             { Fault: { } fault } => $"{host} 的证书{fault}",
             { Until: var until } when until - clock.GetUtcNow() < WarningPeriod =>
-                $"{host} 的证书将于 {BeijingTime.DayOf(until):yyyy-MM-dd} 到期，到期后消息发不出去。请提醒对方更换",
+                $"{host} 的证书将于 {BeijingTime.DayOf(until):yyyy-MM-dd} 到期，到期后消息将无法发送。请提醒对方更换",
             _ => null,
         };
 
@@ -40,8 +40,8 @@ internal sealed class Certificates(TimeProvider clock)
             until,
             errors == SslPolicyErrors.None ? null
                 : now > until ? $"已于 {BeijingTime.DayOf(until):yyyy-MM-dd} 到期"
-                : now < from ? $"从 {BeijingTime.DayOf(from):yyyy-MM-dd} 才开始有效，请核对本机时钟"
-                : errors.HasFlag(SslPolicyErrors.RemoteCertificateNameMismatch) ? "不是发给这个地址的"
+                : now < from ? $"自 {BeijingTime.DayOf(from):yyyy-MM-dd} 起生效，请核对本机时钟"
+                : errors.HasFlag(SslPolicyErrors.RemoteCertificateNameMismatch) ? "不是为该地址签发的"
                 : "不是由本机信任的机构签发的"
         );
         return errors == SslPolicyErrors.None;

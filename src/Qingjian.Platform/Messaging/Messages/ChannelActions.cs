@@ -161,7 +161,7 @@ internal static class ChannelActions
     )
     {
         if (request.Kind != channel.Kind)
-            return Refusal.OfField("channel-kind", "kind", "通道的类别不能改，请停用它另建一个。");
+            return Refusal.OfField("channel-kind", "kind", "通道的类别不能修改，请停用后另建通道。");
         if (ValidateChannel(request) is { } why)
             return why;
         var tooLong = TemplateParameters.DescribeOverlong(request.Kind, request.Settings, kinds);
@@ -224,7 +224,7 @@ internal static class ChannelActions
         var since = db.Now - TimeSpan.FromDays(1);
         var dead = await db.Messages.Where(m => m.ChannelId == id && m.State == MessageState.Dead && !m.Test && m.MadeAt > since).ToListAsync(ct);
         if (dead.Count == 0)
-            return Refusal.Of("nothing-dead", "这个通道最近一天没有发送失败的消息。更早的请在发送记录中逐条重发。");
+            return Refusal.Of("nothing-dead", "该通道最近一天没有发送失败的消息。更早的消息请在发送记录中逐条重发。");
         foreach (var message in dead)
         {
             TemplateParameters.Refill(message, channel, kinds);
@@ -243,12 +243,12 @@ internal static class ChannelActions
         if (request.QuietPasses is not ("yellow" or "orange" or "red" or "none"))
             return Refusal.OfField("channel-passes", "quietPasses", "请选择静默时段仍然发送的级别。");
         if (UserInput.Optional(request.QuietFrom) is null != (UserInput.Optional(request.QuietTo) is null))
-            return Refusal.OfField("channel-quiet", "quietTo", "静默时段的起止时间须一起填写，或者都不填。");
+            return Refusal.OfField("channel-quiet", "quietTo", "静默时段的起止时间须一起填写，或都不填。");
         if (
             UserInput.Optional(request.QuietFrom) is not null
             && (QuietHours.ParseTime(request.QuietFrom) is null || QuietHours.ParseTime(request.QuietTo) is null)
         )
-            return Refusal.OfField("channel-quiet", "quietFrom", "静默时段请写成 22:00 这样的时间。");
+            return Refusal.OfField("channel-quiet", "quietFrom", "静默时段请按 22:00 的格式填写。");
         if (request.Kind == ChannelKind.Email)
         {
             if (settings.Host.Trim().Length == 0)
@@ -264,20 +264,20 @@ internal static class ChannelActions
         if ((MessageChannel.HasTemplate(request.Kind) || request.Kind == ChannelKind.WeComApp) && settings.Url.Length == 0)
             return null;
         if (!Uri.TryCreate(settings.Url, UriKind.Absolute, out var url) || url.Scheme is not ("http" or "https"))
-            return Refusal.OfField("channel-url", "settings.url", "请填写以 https:// 或者 http:// 开头的地址。");
+            return Refusal.OfField("channel-url", "settings.url", "请填写以 https:// 或 http:// 开头的地址。");
         if (RobotAddress.LacksKey(request.Kind, settings.Url))
-            return Refusal.OfField("channel-robot", "settings.url", "请把机器人的地址完整粘贴进来，密钥会自动取出封存。");
+            return Refusal.OfField("channel-robot", "settings.url", "请将机器人的地址完整粘贴进来，密钥会自动取出封存。");
         if (request.Kind != ChannelKind.Sms)
             return null;
         if (settings.Signature.Length > 20 || settings.Signature.AsSpan().ContainsAny('【', '】'))
-            return Refusal.OfField("channel-signature", "settings.signature", "短信签名不超过20个字，不用写【】。");
+            return Refusal.OfField("channel-signature", "settings.signature", "短信签名不超过20个字，无需写【】。");
         if (
             !(settings.Url + settings.Body).Contains("{手机}", StringComparison.Ordinal)
             || !(settings.Url + settings.Body).Contains("{内容}", StringComparison.Ordinal)
         )
-            return Refusal.OfField("channel-places", "settings.body", "地址或者正文里须有{手机}和{内容}，发送时填入。");
+            return Refusal.OfField("channel-places", "settings.body", "地址或正文中须有{手机}和{内容}，发送时填入。");
         if (settings.Body.Length > 0 && GatewayCall.ParseContentType(settings.ContentType) is null)
-            return Refusal.OfField("channel-type", "settings.contentType", "请填写正文类型，例如 application/json；字符集只能是 utf-8 或者 gbk。");
+            return Refusal.OfField("channel-type", "settings.contentType", "请填写正文类型，例如 application/json；字符集只能是 utf-8 或 gbk。");
         return request.Enabled && MessageChannel.DescribeMissingSetting(request.Kind, settings) is { } missing
             ? Refusal.OfField("channel-success", "settings.success", missing)
             : null;
@@ -285,7 +285,7 @@ internal static class ChannelActions
 
     private static Refusal? ValidateApplication(ChannelSettings settings) =>
         settings.UserName.Trim().Length == 0 ? Refusal.OfField("channel-account", "settings.userName", "请填写企业 ID，在企业微信管理后台的“我的企业”中。")
-        : !long.TryParse(settings.Application, out _) ? Refusal.OfField("channel-application", "settings.application", "请填写应用的 AgentId，它是一个数字。")
+        : !long.TryParse(settings.Application, out _) ? Refusal.OfField("channel-application", "settings.application", "请填写应用的 AgentId（数字）。")
         : null;
 
     private static Refusal? ValidateTemplate(ChannelKind kind, ChannelSettings settings)
@@ -293,13 +293,13 @@ internal static class ChannelActions
         if (settings.UserName.Trim().Length == 0)
             return Refusal.OfField("channel-account", "settings.userName", kind == ChannelKind.AliyunSms ? "请填写 AccessKey ID。" : "请填写 SecretId。");
         if (settings.Signature.Trim().Length is 0 or > 20 || settings.Signature.AsSpan().ContainsAny('【', '】'))
-            return Refusal.OfField("channel-signature", "settings.signature", "请填写审核通过的短信签名，不超过20个字，不用写【】。");
+            return Refusal.OfField("channel-signature", "settings.signature", "请填写审核通过的短信签名，不超过20个字，无需写【】。");
         if (settings.Template.Trim().Length == 0)
             return Refusal.OfField("channel-template", "settings.template", "请填写审核通过的模板编号。");
         if (kind == ChannelKind.TencentSms && settings.Application.Trim().Length == 0)
             return Refusal.OfField("channel-application", "settings.application", "请填写应用编号（SdkAppId），在腾讯云短信的“应用管理”中。");
         if (settings.LongestVariable is < 0 or > 500)
-            return Refusal.OfField("channel-parameters", "settings.longestVariable", "变量字数上限应在1到500之间，没有另行约定的不填。");
+            return Refusal.OfField("channel-parameters", "settings.longestVariable", "变量字数上限应在1到500之间，如无另行约定，无需填写。");
         return TemplateParameters.Validate(settings.Parameters, named: kind == ChannelKind.AliyunSms);
     }
 

@@ -12,7 +12,7 @@ internal static class GatewayCall
         var url = Fill(settings.Url, text => PercentEncode(text, Encoding.UTF8));
         if (settings.Body.Length == 0)
             return new(HttpMethod.Get, url);
-        var (type, encoding) = ParseContentType(settings.ContentType) ?? throw new FormatException("不认识正文类型或者它的字符集");
+        var (type, encoding) = ParseContentType(settings.ContentType) ?? throw new FormatException("无法识别正文类型或其字符集");
         var body = encoding.GetBytes(Fill(settings.Body, GetEscaper(type.MediaType!, encoding)));
         return new(HttpMethod.Post, url) { Content = new ByteArrayContent(body) { Headers = { ContentType = type } } };
 

@@ -30,7 +30,7 @@ internal sealed class MailServer(Certificates certificates, IOptions<MessageOpti
         // A 5xx reply is permanent (RFC 5321, 4.2.1): no such mailbox, no right to send.
         catch (SmtpCommandException refusal)
         {
-            return new($"邮件服务器没有收下：{DescribeRefusal(refusal)}", Over: (int)refusal.StatusCode >= 500);
+            return new($"邮件服务器未接收：{DescribeRefusal(refusal)}", Over: (int)refusal.StatusCode >= 500);
         }
         await Close(server, ct);
         return DeliveryResult.Accepted;

@@ -147,7 +147,7 @@ internal sealed class MessageChannel : IVersioned
     /// <summary>What has to be added before the channel can say whether a message arrived; null when nothing.</summary>
     public static string? DescribeMissingSetting(ChannelKind kind, ChannelSettings settings) =>
         kind == ChannelKind.Sms && string.IsNullOrWhiteSpace(settings.Success)
-            ? "请填写“成功的标志”：网关收下短信时答复里才有的文字，例如 \"code\":0。没有它就分不清收下和拒绝。"
+            ? "请填写“成功的标志”：仅在网关接收成功时返回的文字，例如 \"code\":0。否则无法判断是否发送成功。"
             : null;
 
     public static string DescribeKind(ChannelKind kind) =>

@@ -83,9 +83,9 @@ internal static class MessageRecords
     private static async Task<Refusal?> Resend([ById<PlatformDb>] OutsideMessage message, PlatformDb db, IEnumerable<MessageKind> kinds, CancellationToken ct)
     {
         if (message.State is MessageState.Sent or MessageState.Delivered)
-            return Refusal.Of("message-sent", "这条消息已经发出，不再重发。");
+            return Refusal.Of("message-sent", "该条消息已经发出，不再重发。");
         if (message.Test)
-            return Refusal.Of("message-test", "测试消息不重发，请在通道上再按一次“测试”。");
+            return Refusal.Of("message-test", "测试消息不重发，请在通道上再次点击“测试”。");
         if (await db.Channels.AsNoTracking().FirstOrDefaultAsync(c => c.Id == message.ChannelId, ct) is { } channel)
             TemplateParameters.Refill(message, channel, kinds);
         (message.State, message.Attempts, message.NextAt) = (MessageState.Waiting, 0, db.Now);

@@ -76,15 +76,15 @@ internal sealed partial class MessageSender : IDisposable
         }
         catch (OperationCanceledException) when (!ct.IsCancellationRequested)
         {
-            return new($"{options.Value.AnswerSeconds}秒内没有答复");
+            return new($"{options.Value.AnswerSeconds}秒内未答复");
         }
         catch (CryptographicException)
         {
-            return new("通道的密钥打不开，请重新填写", Over: true);
+            return new("通道的密钥无法打开，请重新填写", Over: true);
         }
         catch (MailKit.Security.AuthenticationException)
         {
-            return new("邮件服务器不接受通道的账号或者密码，请改正后重发", Over: true);
+            return new("邮件服务器不接受通道的账号或密码，请改正后重发", Over: true);
         }
         catch (Exception fault)
             when ((fault is MailKit.Security.SslHandshakeException or HttpRequestException { InnerException: AuthenticationException })
@@ -96,7 +96,7 @@ internal sealed partial class MessageSender : IDisposable
         // Any other fault counts as an attempt, so that the retry waits grow and finally end.
         catch (Exception fault) when (fault is not OperationCanceledException)
         {
-            return new($"对方没有收下：{(fault.InnerException ?? fault).Message}");
+            return new($"对方未接收：{(fault.InnerException ?? fault).Message}");
         }
     }
 
@@ -143,13 +143,13 @@ internal sealed partial class MessageSender : IDisposable
         if (CheckStatus(answer, "短信网关") is { } refused)
             return refused;
         if (MessageChannel.DescribeMissingSetting(ChannelKind.Sms, settings) is { } missing)
-            return new($"不能确定对方是否收下，网关答复：{Shorten(responseText)}。{missing}", Over: true);
+            return new($"不能确定对方是否接收，网关答复：{Shorten(responseText)}。{missing}", Over: true);
         return ResponseContains(settings.Success)
             ? DeliveryResult.Accepted with
             {
                 Reference = responseText.Length > LongestReference ? responseText[..LongestReference] : responseText,
             }
-            : new($"短信网关没有确认：{Shorten(responseText)}", Over: settings.Final.Split('|', StringSplitOptions.RemoveEmptyEntries).Any(ResponseContains));
+            : new($"短信网关未确认：{Shorten(responseText)}", Over: settings.Final.Split('|', StringSplitOptions.RemoveEmptyEntries).Any(ResponseContains));
 
         bool ResponseContains(string words) =>
             responseText.Contains(words, StringComparison.Ordinal) || UnescapeUnicode(responseText).Contains(words, StringComparison.Ordinal);
@@ -170,7 +170,7 @@ internal sealed partial class MessageSender : IDisposable
         using var json = TryParseObject(responseText);
         return (json is null ? null : read(json.RootElement))
             ?? CheckStatus(answer, receiverName)
-            ?? new($"{receiverName}没有说明是否收下，可能已经发出：{Shorten(responseText)}", Over: true);
+            ?? new($"{receiverName}未说明是否接收，可能已经发出：{Shorten(responseText)}", Over: true);
     }
 
     private async Task<DeliveryResult> SendToRobot(MessageChannel channel, string token, string key, OutsideMessage message, CancellationToken ct)
@@ -204,13 +204,13 @@ internal sealed partial class MessageSender : IDisposable
         var responseText = await answer.Content.ReadAsStringAsync(ct);
         var codes = ReadRobotCodes(responseText);
         if (codes.Select(code => PauseOf(channel.Kind, code)).FirstOrDefault(pause => pause is not null) is { } pause)
-            return new($"机器人说发得太快：{Shorten(responseText)}", pause);
+            return new($"机器人提示发送过于频繁：{Shorten(responseText)}", pause);
         if (CheckStatus(answer, "机器人") is { } refused)
             return refused;
         return codes.Contains(0) ? DeliveryResult.Accepted
-            : codes.Count == 0 ? new($"机器人没有说明是否收下，可能已经送达：{Shorten(responseText)}", Over: true)
+            : codes.Count == 0 ? new($"机器人未说明是否接收，可能已经送达：{Shorten(responseText)}", Over: true)
             // -1 is "busy". Any other code names a fault in the address, the key, the keyword or the text, which lasts until somebody fixes it.
-            : new($"机器人没有收下：{Shorten(responseText)}", Over: !codes.Contains(-1));
+            : new($"机器人未接收：{Shorten(responseText)}", Over: !codes.Contains(-1));
     }
 
     private DeliveryResult? CheckStatus(HttpResponseMessage answer, string receiverName)
@@ -220,11 +220,11 @@ internal sealed partial class MessageSender : IDisposable
             answer.StatusCode == HttpStatusCode.TooManyRequests
             || answer.StatusCode == HttpStatusCode.ServiceUnavailable && answer.Headers.RetryAfter is not null
         )
-            return new($"{receiverName}说发得太快", PauseOf(answer));
+            return new($"{receiverName}提示发送过于频繁", PauseOf(answer));
         return status switch
         {
             < 300 => null,
-            < 400 => new($"{receiverName}答复 {status}，要转到{answer.Headers.Location?.Host ?? "别处"}。请把通道的地址改成最终的地址", Over: true),
+            < 400 => new($"{receiverName}答复 {status}，要转到{answer.Headers.Location?.Host ?? "别处"}。请将通道的地址改成最终的地址", Over: true),
             // A time-out or "too early" is temporary. Other 4xx refusals are the same each time (RFC 9110, 15.5).
             408 or 425 or >= 500 => new($"{receiverName}答复 {status}"),
             _ => new($"{receiverName}答复 {status}", Over: true),

@@ -69,7 +69,7 @@ internal static partial class MessageText
             return Refusal.OfField(
                 "template-place",
                 "text",
-                $"模板里只能用{KnownPlaceholders}；不认识{string.Join("、", unknown)}。外发消息不带案情、" + $"企业名称和数值。"
+                $"模板中只能用{KnownPlaceholders}；无法识别{string.Join("、", unknown)}。外发消息不带案情、" + $"企业名称和数值。"
             );
         if (!trimmed.Contains("登录", StringComparison.Ordinal))
             return Refusal.OfField("template-sign-in", "text", "模板须请收件人登录平台查看，例如“请登录平台查看办理”。");

@@ -13,7 +13,7 @@ internal static class MessagesModule
         services
             .AddOptions<MessageOptions>()
             .BindChecked("Messages")
-            .Validate(mine => Networks.AreReadable(mine.Networks), "Messages:Networks 应为地址或者网段，用逗号隔开，例如 10.5.0.7,10.20.0.0/24。")
+            .Validate(mine => Networks.AreReadable(mine.Networks), "Messages:Networks 应为地址或网段，用逗号隔开，例如 10.5.0.7,10.20.0.0/24。")
             .ValidateOnStart();
         services.AddSingleton<Certificates>().AddSingleton<MailServer>().AddSingleton<MessageSender>().AddSingleton<SendMessages>();
         services.AddRecurring<WatchReceivers>(WatchReceivers.Every).AddScoped<IInboxSource, ReceiverInbox>();

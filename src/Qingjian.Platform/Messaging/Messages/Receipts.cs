@@ -72,7 +72,7 @@ internal static class Receipts
             (message.State, message.DeliveredAt) = (MessageState.Delivered, now);
             return new AuditRecord("message.delivered", "message", message.Id, $"{message.Number} 经{message.ChannelName}送达手机");
         }
-        (message.State, message.Fault) = (MessageState.Undelivered, $"手机没有收到：{report.Says}");
+        (message.State, message.Fault) = (MessageState.Undelivered, $"手机未收到：{report.Says}");
         return new AuditRecord("message.undelivered", "message", message.Id, $"{message.Number} 经{message.ChannelName}没有送达手机")
         {
             Reason = message.Fault,

@@ -147,7 +147,7 @@ internal sealed class SendMessages(
             return;
         var message = await db.Messages.SingleAsync(m => m.Id == id, ct);
         var result =
-            await HasReceiverLeft(message, db, scope.ServiceProvider, ct) ? new DeliveryResult("接收人已经不在这个岗位，或者换了接收账号，不再发送", Over: true)
+            await HasReceiverLeft(message, db, scope.ServiceProvider, ct) ? new DeliveryResult("接收人已经不在该岗位，或已更换接收账号，不再发送", Over: true)
             : channel.Enabled ? await sender.Deliver(channel, message, ct)
             : new DeliveryResult("通道已停用");
         now = clock.GetUtcNow();

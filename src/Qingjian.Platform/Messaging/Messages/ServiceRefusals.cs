@@ -27,6 +27,6 @@ internal sealed class ServiceRefusals(IReadOnlyDictionary<string, (string Says, 
         for (var name = code; name.Length > 0; name = name[..Math.Max(0, name.LastIndexOf('.'))])
             if (known.TryGetValue(name, out var refusal))
                 return new($"{refusal.Says}（{code}）", refusal.Sort == RefusalSort.Rate ? RatePause : null, refusal.Sort == RefusalSort.Final);
-        return new($"对方没有收下：{message}（{code}）", Over: true);
+        return new($"对方未接收：{message}（{code}）", Over: true);
     }
 }

@@ -15,7 +15,7 @@ internal static partial class SubscriptionActions
     internal sealed record Request(
         [FormField("通道", Code = "channel-unknown")] string ChannelId,
         [FormField("收件地址", Optional = true)] string? Address,
-        [FormField("类别", Optional = true, Hint = "不选就是全部。", Example = "全部类别")] IReadOnlyList<string> Kinds,
+        [FormField("类别", Optional = true, Hint = "不选表示全部。", Example = "全部类别")] IReadOnlyList<string> Kinds,
         [FormField("级别", Optional = true, Example = "全部级别")] string LeastLevel,
         [FormField("工作群名称", Optional = true, MaxLength = 50, Example = "例如：全市监控工作群")] string? Group = null,
         [FormField("关注的区域", Optional = true)] string? Division = null
@@ -104,7 +104,7 @@ internal static partial class SubscriptionActions
         var caller = db.Caller;
         var group = request.Group?.Trim() is { Length: > 0 } named ? named : null;
         if (group is null && channel.IsRobot)
-            return Refusal.OfField("robot-needs-group", "channelId", "群机器人的消息整个群都看得到，由系统管理员为工作群订阅；个人请选择邮件或者短信。");
+            return Refusal.OfField("robot-needs-group", "channelId", "群机器人的消息全群可见，由系统管理员为工作群订阅；个人请选择邮件或短信。");
         if (group is not null && !caller.May(Permission.ManageSettings))
             return Refusal.OfField("group-by-administrator", "group", "工作群由系统管理员订阅。");
         var area = group is null ? caller.Division : DivisionScope.Prefix(request.Division ?? "");

@@ -31,7 +31,7 @@ internal static class TemplateParameters
         return overlong.Count == 0
             ? null
             : $"{MessageChannel.DescribeKind(channel)}的每个变量最多{max}个字，而{string.Join("，", overlong)}，这样的短信会被拒收。"
-                + "请改用{简称}、{序号}、{日期}、{时刻}，每个变量只放一项；服务方已为本单位放宽的，请填写“变量字数上限”。";
+                + "请改用{简称}、{序号}、{日期}、{时刻}，每个变量只放一项；如服务方已为本单位放宽，请填写“变量字数上限”。";
     }
 
     /// <summary>Fills a message again before it is resent, since the corrected channel may have other variables.</summary>
@@ -62,7 +62,7 @@ internal static class TemplateParameters
             return Refusal.OfField(
                 "channel-parameters",
                 "settings.parameters",
-                $"模板参数里只能用{MessageText.KnownPlaceholders}，不认识{string.Join("、", unknown)}。"
+                $"模板参数中只能用{MessageText.KnownPlaceholders}，无法识别{string.Join("、", unknown)}。"
             );
         return named && Read(ToLines(parameters)).Any(each => each.Name.Length == 0)
             ? Refusal.OfField("channel-parameters", "settings.parameters", "每个模板参数都要写明变量名，例如 kind={简称}，number={序号}。")

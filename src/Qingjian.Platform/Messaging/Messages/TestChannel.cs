@@ -55,7 +55,7 @@ internal static class TestChannel
         var result = await sender.Deliver(channel, message, ct);
         SendMessages.Settle(message, channel, result, db.Now, []);
         db.Messages.Add(message);
-        var title = $"测试消息通道“{channel.Name}”：{(result.Fault is null ? "已发出" : "没有发出")}";
+        var title = $"测试消息通道“{channel.Name}”：{(result.Fault is null ? "已发出" : "未发出")}";
         await db.Commit(new AuditRecord("message.test", "message-channel", channel.Id, title) { Reason = result.Fault }, ct);
         return new Result(result.Fault is null, result.Fault, message.Text);
     }

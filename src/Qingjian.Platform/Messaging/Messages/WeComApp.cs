@@ -17,21 +17,21 @@ internal sealed class WeComApp(TimeProvider clock)
         new Dictionary<string, (string, RefusalSort)>
         {
             ["-1"] = ("企业微信忙", Passing),
-            ["40001"] = ("应用的 Secret 不对，请重新填写", Final),
-            ["40013"] = ("企业 ID 不对，请核对", Final),
+            ["40001"] = ("应用的 Secret 不正确，请重新填写", Final),
+            ["40013"] = ("企业 ID 不正确，请核对", Final),
             ["40014"] = ("企业微信不认令牌", Passing),
             ["42001"] = ("企业微信的令牌过期", Passing),
-            ["40003"] = ("企业微信中没有这个账号，请本人核对", Final),
-            ["40056"] = ("AgentId 不对，请核对", Final),
+            ["40003"] = ("企业微信中没有该账号，请本人核对", Final),
+            ["40056"] = ("AgentId 不正确，请核对", Final),
             ["301002"] = ("AgentId 和 Secret 不是同一个应用的，请核对", Final),
-            ["45009"] = ("企业微信说发得太快", Rate),
-            ["45033"] = ("企业微信说发得太快", Rate),
+            ["45009"] = ("企业微信提示发送过于频繁", Rate),
+            ["45033"] = ("企业微信提示发送过于频繁", Rate),
             ["60020"] = ("本机的出口地址不在应用的“企业可信IP”中，请在企业微信管理后台添加", Final),
-            ["60111"] = ("企业微信中没有这个账号，请本人核对", Final),
+            ["60111"] = ("企业微信中没有该账号，请本人核对", Final),
             ["81013"] = (UnknownUserMessage, Final),
         }
     );
-    private const string UnknownUserMessage = "企业微信中没有这个账号，或者他不在应用的可见范围内";
+    private const string UnknownUserMessage = "企业微信中没有该账号，或该账号不在应用的可见范围内";
 
     private readonly ConcurrentDictionary<(string Corporation, string Secret), (string Token, DateTimeOffset Until)> tokens = new();
 

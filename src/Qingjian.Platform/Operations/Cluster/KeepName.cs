@@ -19,7 +19,7 @@ internal sealed class KeepName(Node node, Leases leases) : BackgroundService
         for (var since = Stopwatch.GetTimestamp(); !await IsFree(ct); await Task.Delay(TimeSpan.FromSeconds(1), ct))
             if (Stopwatch.GetElapsedTime(since) > MaxWait)
                 throw new UnfitStoreException(
-                    $"集群里已经有一个叫“{node.Name}”的程序在运行，或者数据库暂时连不上。请用 Cluster:Name 给每个程序起不同的名字，并检查数据库。"
+                    $"集群中已经有名为“{node.Name}”的程序在运行，或数据库暂时无法连接。请用 Cluster:Name 给每个程序设置不同的名称，并检查数据库。"
                 );
         await base.StartAsync(ct);
     }

@@ -20,9 +20,9 @@ public sealed class MasterKey(IOptions<StorageOptions> options)
     public static void Create(string path)
     {
         if (Path.Exists(path))
-            throw new DataFolderException($"{path} 已经存在，不会被覆盖：用它加密的数据只能用它打开。请换一个文件名。");
+            throw new DataFolderException($"{path} 已经存在，不会被覆盖：用它加密的数据只能用它打开。请更换文件名。");
         if (Path.GetDirectoryName(Path.GetFullPath(path)) is var folder && !Directory.Exists(folder))
-            throw new DataFolderException($"目录 {folder} 不存在。请先建立它。");
+            throw new DataFolderException($"目录 {folder} 不存在。请先创建该目录。");
         var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
         if (!OperatingSystem.IsWindows())
             options.UnixCreateMode = OwnerAlone;
@@ -57,7 +57,7 @@ public sealed class MasterKey(IOptions<StorageOptions> options)
         }
         catch (Exception fault) when (fault is CryptographicException or FormatException or ArgumentOutOfRangeException)
         {
-            throw ToConfigError($"主密钥 {options.Value.MasterKey} 打不开数据库里的密钥。请从这个集群的其他机器复制主密钥文件，不要另行生成");
+            throw ToConfigError($"主密钥 {options.Value.MasterKey} 无法打开数据库中的密钥。请从该集群的其他机器复制主密钥文件，请勿另行生成");
         }
     }
 
@@ -71,13 +71,13 @@ public sealed class MasterKey(IOptions<StorageOptions> options)
         if (string.IsNullOrEmpty(path))
             throw ToConfigError("集群需要主密钥文件 Storage:MasterKey。新的集群请用命令 new-key 生成一个，再复制到每台机器；已有的集群请从其他机器复制");
         if (!File.Exists(path))
-            throw ToConfigError($"没有找到主密钥文件 {path}（Storage:MasterKey）。请从这个集群的其他机器复制；新的集群请用命令 new-key 生成");
+            throw ToConfigError($"未找到主密钥文件 {path}（Storage:MasterKey）。请从该集群的其他机器复制；新的集群请用命令 new-key 生成");
         if (!OperatingSystem.IsWindows() && (File.GetUnixFileMode(path) & ~(OwnerAlone | UnixFileMode.UserExecute)) != 0)
-            throw ToConfigError($"主密钥文件 {path} 可被其他用户读取。请把它交给运行清鉴的用户，并执行 chmod 600");
+            throw ToConfigError($"主密钥文件 {path} 可被其他用户读取。请将其交给运行清鉴的用户，并执行 chmod 600");
         var bytes = new byte[Length];
         return new FileInfo(path).Length < 4 * Length && Convert.TryFromBase64String(File.ReadAllText(path), bytes, out var length) && length == Length
             ? bytes
-            : throw ToConfigError($"{path} 不是主密钥文件：里面应当是一行 44 个字符。请重新复制");
+            : throw ToConfigError($"{path} 不是主密钥文件：内容应为一行 44 个字符。请重新复制");
     }
 
     private static OptionsValidationException ToConfigError(string sentence) => new("Storage", typeof(StorageOptions), [sentence]);

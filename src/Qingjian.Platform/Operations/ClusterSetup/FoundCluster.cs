@@ -27,7 +27,7 @@ internal sealed class FoundCluster(
         var isUsed = database.Postgres.Sql("SELECT EXISTS (SELECT FROM platform_evidence WHERE log_index IS NOT NULL)").ReadValue() is true;
         if (isUsed && !hasLog)
             throw new DataFolderException(
-                $"这个数据库原来由单个程序使用，它的文件、存证日志和密钥不在数据目录 {database.Folder} 里。"
+                $"该数据库原来由单个程序使用，其文件、存证日志和密钥不在数据目录 {database.Folder} 中。"
                     + "请先在原来的机器上，用原来的数据目录启动集群的第一个程序，再启动其他程序。"
             );
         await SealingFolder.EnsureKeysPresent(database, ct);
@@ -53,7 +53,7 @@ internal sealed class FoundCluster(
     {
         var log = await PrepareLocalLog(ct);
         var digests = database.Postgres.Sql("SELECT DISTINCT sha256 FROM platform_file").WithoutTimeout().Rows(row => row.GetString(0));
-        say($"第一次作为集群启动：正在把 {log.Size} 条存证、{digests.Count} 个文件和密钥从数据目录搬入数据库。");
+        say($"第一次作为集群启动：正在将 {log.Size} 条存证、{digests.Count} 个文件和密钥从数据目录搬入数据库。");
         var missing = 0;
         foreach (var (done, digest) in digests.Index())
         {
@@ -67,8 +67,8 @@ internal sealed class FoundCluster(
         CopyKeys(Directory.EnumerateFiles(FolderShelf.PathIn(database.Folder)), SharedShelf.Prefix);
         await sharedLog.Import(log, ct);
         say(
-            "搬入完成。数据目录里的 files、evidence、keys/evidence 和 keys/sealing 不再使用，全面核验相符并备份之后可以删除。"
-                + (missing > 0 ? $"有 {missing} 个文件在数据目录里没有找到，全面核验会列出它们。" : "")
+            "搬入完成。数据目录中的 files、evidence、keys/evidence 和 keys/sealing 不再使用，全面核验相符并备份之后可以删除。"
+                + (missing > 0 ? $"有 {missing} 个文件在数据目录中未找到，全面核验会列出它们。" : "")
         );
     }
 
@@ -78,10 +78,10 @@ internal sealed class FoundCluster(
         try
         {
             if (!localLog.TryOpen())
-                throw new UnfitStoreException("原来的程序还在使用这个数据库。请先停止它，再启动集群。");
+                throw new UnfitStoreException("原来的程序仍在使用该数据库。请先停止它，再启动集群。");
             var log = localLog.InFolder!;
             if (log.Size > 0 && !HasRow(log.Entry(0)))
-                throw new DataFolderException($"数据目录 {database.Folder} 里的存证日志不属于这个数据库。请核对 Storage:Folder 和 Storage:ConnectionString。");
+                throw new DataFolderException($"数据目录 {database.Folder} 中的存证日志不属于该数据库。请核对 Storage:Folder 和 Storage:ConnectionString。");
             await using var scope = scopes.AsSystem();
             await scope.ServiceProvider.GetRequiredService<MoveEntries>().Reconcile(ct);
             log.Sign();

@@ -19,7 +19,7 @@ public static class JoinCluster
         if (!node.Clustered)
             return database.Shared
                 ? throw new UnfitStoreException(
-                    "这个数据库属于一个集群，文件、存证日志和密钥都在数据库里。请设置 Cluster:Roles 和 Storage:MasterKey 再启动；"
+                    "该数据库属于一个集群，文件、存证日志和密钥都在数据库中。请设置 Cluster:Roles 和 Storage:MasterKey 再启动；"
                         + "只运行一个程序时写 Cluster:Roles=gateway,worker,web,public。"
                 )
                 : null;
@@ -54,7 +54,7 @@ public static class JoinCluster
             """;
         if (services.GetRequiredService<MainDatabase>().Postgres.Sql(runningProgramsSql).Rows(row => row.GetString(0)) is [_, ..] names)
             throw new UnfitStoreException(
-                $"这个版本要升级数据，而集群里还有旧版本的程序在运行（{string.Join("、", names)}）。请先全部停止，都装好新版本再启动。"
+                $"该版本要升级数据，而集群中还有旧版本的程序在运行（{string.Join("、", names)}）。请先全部停止，都装好新版本再启动。"
             );
     }
 
@@ -73,7 +73,7 @@ public static class JoinCluster
     {
         if (PostgresLock.TryTake(session, StartLock))
             return;
-        say("集群的另一个程序正在启动或者升级数据，等它完成。");
+        say("集群的另一个程序正在启动或升级数据，正在等待其完成。");
         while (!PostgresLock.TryTake(session, StartLock))
             await Task.Delay(TimeSpan.FromMilliseconds(200), ct);
     }

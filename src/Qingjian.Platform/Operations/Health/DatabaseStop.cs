@@ -19,7 +19,7 @@ public sealed record DatabaseStop(DateTimeOffset Since, DateTimeOffset Until)
             ? null
             : new("数据库中断", HealthLevel.Faulty, $"约 {(Until - Since).TotalMinutes:0} 分钟", $"有程序发现{Describe()}。")
             {
-                Advice = "请查明数据库服务器或者网络为什么停止。同时出现的任务失败、应答过慢多半由此引起。恢复十分钟后此项自动解除。",
+                Advice = "请查明数据库服务器或网络停止的原因。同时出现的任务失败、应答过慢可能由此引起。恢复十分钟后此项自动解除。",
                 OfHouse = true,
             };
 }

@@ -22,9 +22,9 @@ internal static class DiskRoom
         var fullSoon = hours < Soon.TotalHours;
         var detail =
             $"数据目录所在的磁盘已用 {HealthPart.FormatSize(used)}，占可用容量的 {percent}%。"
-            + (fullSoon ? $"照近一小时的速度，约 {Math.Ceiling(hours):0} 小时后写满。" : "")
+            + (fullSoon ? $"按近一小时的速度，约 {Math.Ceiling(hours):0} 小时后写满。" : "")
             + (
-                free < reserve ? $"只剩保留空间（{HealthPart.FormatSize(reserve)}）：上传、导入、导出和存到这块磁盘的备份已经停止，登录和办理照常。"
+                free < reserve ? $"只剩保留空间（{HealthPart.FormatSize(reserve)}）：上传、导入、导出和存到该磁盘的备份已经停止，登录和办理照常。"
                 : free < DiskReserve.TimesForStrangers * reserve ? "公众网站已经停收照片和录像，投诉照常接收。"
                 : ""
             );
@@ -33,11 +33,11 @@ internal static class DiskRoom
             Percent = percent,
             Grave = percent >= FullPercent || free < reserve,
         }
-            .WorsenIf(percent >= TightPercent, Doubtful, "请安排扩容，或者把这块磁盘上的备份等其他文件移走。")
+            .WorsenIf(percent >= TightPercent, Doubtful, "请安排扩容，或将该磁盘上的备份等其他文件移走。")
             .WorsenIf(
                 percent >= AlarmPercent || fullSoon || free < DiskReserve.TimesForStrangers * reserve,
                 Faulty,
-                "磁盘写满后报文和文件都不能保存。请立即扩容或者移走其他文件，不要删除数据目录里的文件。"
+                "磁盘写满后报文和文件都不能保存。请立即扩容或移走其他文件，请勿删除数据目录中的文件。"
             );
     }
 

@@ -75,7 +75,7 @@ internal static class JobEndpoints
         if (jobs.Kinds.FirstOrDefault(kind => kind.Key == key) is not { } job)
             return Refusal.NotFound;
         if (jobs.Runs.Exists(run => run.Key == key && run.Running))
-            return Refusal.Of("job-running", $"“{job.Title}”正在运行，请等它结束。");
+            return Refusal.Of("job-running", $"“{job.Title}”正在运行，请等待其结束。");
         await db.Commit(new AuditRecord("job.run", "job", key, $"立即运行：{job.Title}"), ct);
         jobs.AskInstallation(job);
         return null;

@@ -24,12 +24,12 @@ internal sealed class MachineHealth(PlatformDb db, ProcessHealth processHealth, 
     private HealthPart CheckEvidenceLog() =>
         log.State switch
         {
-            LogState.Open when log.IsWritten => new("存证日志", Sound, "正在写入", "存证由这个程序写入日志并签名。"),
-            LogState.Open or LogState.Waiting => new("存证日志", Sound, "备用", "这个程序现在不写日志；多个程序共用数据库时只有一个在写。"),
+            LogState.Open when log.IsWritten => new("存证日志", Sound, "正在写入", "存证由该程序写入日志并签名。"),
+            LogState.Open or LogState.Waiting => new("存证日志", Sound, "备用", "该程序现在不写日志；多个程序共用数据库时只有一个在写。"),
             _ when log.KeyIsLost => new("存证日志", Doubtful, "已停写", $"{log.Why}") { Advice = "请按“存证密钥”一项放回密钥。" },
             _ => new("存证日志", Faulty, "已停写", $"{log.Why}")
             {
-                Advice = "业务照常，新的存证在数据库里等候。请不要改动日志目录，排除磁盘故障后重启；仍不恢复的，请审计管理员做全面核验。",
+                Advice = "业务照常，新的存证在数据库中等候。请勿改动日志目录，排除磁盘故障后重启；如仍不恢复，请审计管理员做全面核验。",
                 Grave = true,
             },
         };
@@ -49,8 +49,8 @@ internal sealed class MachineHealth(PlatformDb db, ProcessHealth processHealth, 
         {
             Path = "/jobs",
         }
-            .WorsenIf(!scheduleEnabled, Doubtful, "这个程序不做日终判定和逾期提醒。正式运行的系统，至少要有一个程序开启设置 Schedule:Enabled。")
-            .WorsenIf(failing.Count > 0, Doubtful, "失败的任务到时会再运行。请打开定时任务查看原因。")
-            .WorsenIf(failing.Exists(run => run.Failing >= FailuresInRow), Faulty, "有任务连续失败。请打开定时任务查看原因，排除后点“立即运行”。");
+            .WorsenIf(!scheduleEnabled, Doubtful, "该程序不做日终判定和逾期提醒。正式运行的系统，至少要有一个程序开启设置 Schedule:Enabled。")
+            .WorsenIf(failing.Count > 0, Doubtful, "失败的任务将按计划再次运行。请打开定时任务查看原因。")
+            .WorsenIf(failing.Exists(run => run.Failing >= FailuresInRow), Faulty, "有任务连续失败。请打开定时任务查看原因，排除后点击“立即运行”。");
     }
 }

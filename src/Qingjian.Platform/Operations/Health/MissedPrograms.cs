@@ -16,8 +16,8 @@ internal sealed class MissedPrograms(ProcessHealth processHealth, PlatformDb db)
         ];
 
     public static HealthPart BuildSilentPart(string name, HealthLevel state, ProgramReport last) =>
-        new(name, state, "没有音讯", $"它最后一次报告运行状况是在{BeijingTime.ClockOf(last.At):yyyy-MM-dd HH:mm}。")
+        new(name, state, "失去联系", $"最后一次报告运行状况的时间：{BeijingTime.ClockOf(last.At):yyyy-MM-dd HH:mm}。")
         {
-            Advice = "请登录这台服务器查看程序是否在运行。有意停掉的，请在系统健康里点“不再使用”。",
+            Advice = "请登录该服务器查看程序是否在运行。如属主动停用，请在系统健康中点击“不再使用”。",
         };
 }

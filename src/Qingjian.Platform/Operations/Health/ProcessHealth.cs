@@ -100,9 +100,9 @@ internal sealed class ProcessHealth(
             }
         if (failedSources > 0)
             parts.Add(
-                new(ProgramReport.SelfCheckPart, HealthLevel.Faulty, $"{failedSources} 项查不了", "这些部分的状况现在不明。")
+                new(ProgramReport.SelfCheckPart, HealthLevel.Faulty, $"{failedSources} 项无法检查", "这些部分的状况暂时未知。")
                 {
-                    Advice = "请查看这个程序的日志，或者联系技术支持。",
+                    Advice = "请查看该程序的日志，或联系技术支持。",
                 }
             );
         return new(Id, Name, Version, startedAt, clock.GetUtcNow(), parts, jobs.Runs) { Roles = node.Roles };

@@ -69,7 +69,7 @@ internal static class ReadHealth
             return report.Roles.Count > 0 ? [] : [MissedPrograms.BuildSilentPart("程序", HealthLevel.Doubtful, report)];
         List<HealthPart> parts = [.. report.Parts.Where(part => !part.OfHouse)];
         if (report.Version != ownReport.Version)
-            parts.Add(new("版本", HealthLevel.Doubtful, "不一致", "它与正在回答的程序不是同一版本。") { Advice = "请把所有程序升级到同一版本。" });
+            parts.Add(new("版本", HealthLevel.Doubtful, "不一致", "该程序与当前访问的程序版本不一致。") { Advice = "请将所有程序升级到同一版本。" });
         return parts;
     }
 

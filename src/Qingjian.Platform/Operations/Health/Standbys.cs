@@ -105,16 +105,16 @@ internal sealed partial class Standbys(MainDatabase database, Node node, Platfor
             .WorsenIf(
                 all.All(one => one.State == StandbyState.Asynchronous),
                 needed ? HealthLevel.Faulty : HealthLevel.Doubtful,
-                "没有同步备库，主库损坏会丢失已应答的报文。请按手册《三台服务器》建立备库；自行管理数据库的，把备库写入 PostgreSQL 的 synchronous_standby_names。"
+                "没有同步备库，主库损坏会丢失已应答的报文。请按手册《三台服务器》建立备库；自行管理数据库的，将备库写入 PostgreSQL 的 synchronous_standby_names。"
             )
             .WorsenIf(noSynchronous && needed, HealthLevel.Faulty, "没有同步备库，数据库不能安全写入。请立即恢复备库所在的服务器。")
             .WorsenIf(all.Any(one => one.State == StandbyState.CatchingUp), HealthLevel.Doubtful, "有备库正在追赶，追上之前不能接替主库。")
             .WorsenIf(
                 missing > 0,
                 HealthLevel.Faulty,
-                "同步备库全部失去后，数据库就不能写入。请检查未连接的那台服务器和它的数据库服务，办法见手册《三台服务器》。"
+                "同步备库全部失去后，数据库就不能写入。请检查未连接的那台服务器及其数据库服务，办法见手册《三台服务器》。"
             )
-            .WorsenIf(all.Any(one => one.LagSeconds > LongestLagSeconds), HealthLevel.Faulty, "有备库落后一分钟以上。请检查它的磁盘和网络。");
+            .WorsenIf(all.Any(one => one.LagSeconds > LongestLagSeconds), HealthLevel.Faulty, "有备库落后一分钟以上。请检查其磁盘和网络。");
     }
 
     /// <summary>Parts as they are shown while nothing can be written. Most of them fail then, and their own advice would mislead.</summary>

@@ -33,7 +33,7 @@ public sealed class KeyRotation
         var keys = services.GetRequiredService<DataKeys>();
         var rows = keys.Read();
         foreach (var row in rows.Where(row => !keys.CanOpen(row)))
-            say($"第{row.Number}把数据密钥打不开，用它加密的笔录、文书和密码读不出来。请把备份中 keys/sealing 里的文件放回密钥目录，再重新启动。");
+            say($"第{row.Number}把数据密钥无法打开，用它加密的笔录、文书和密码无法读取。请将备份中 keys/sealing 中的文件放回密钥目录，再重新启动。");
         if (rows is not [.., var newest] || !keys.CanOpen(newest))
         {
             await using var system = services.AsSystem();

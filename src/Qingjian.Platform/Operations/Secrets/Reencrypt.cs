@@ -57,7 +57,7 @@ internal sealed class Reencrypt(PlatformDb db, MainDatabase store, DataKeys keys
         var (done, unreadable) = (walks.Values.Sum(each => each.Done), walks.Values.Sum(each => each.Unreadable));
         if (walk.Finished && unfinishedColumns.Count == 1 && done + unreadable > 0)
         {
-            var title = $"已换用第{newest.Number}把数据密钥：重新加密{done}项{(unreadable > 0 ? $"，{unreadable}项打不开" : "")}";
+            var title = $"已换用第{newest.Number}把数据密钥：重新加密{done}项{(unreadable > 0 ? $"，{unreadable}项无法打开" : "")}";
             await db.Commit(new AuditRecord("data-key.done", "data-key", newest.Id, title), ct);
         }
         await db.Database.ExecuteSqlAsync(

@@ -16,9 +16,7 @@ public static class SealingFolder
         await using var countQuery = connection.CreateCommand();
         countQuery.CommandText = "SELECT count(*) FROM platform_data_key";
         if (await countQuery.ExecuteScalarAsync(ct) is not 0L)
-            throw new DataFolderException(
-                $"{database.SealingKeys} 里没有密封密钥，缺了它们，笔录和文书读不出来。请用 Storage:SealingKeys 指出系统原来使用的密钥目录。"
-            );
+            throw new DataFolderException($"{database.SealingKeys} 中没有密封密钥，笔录和文书无法读取。请用 Storage:SealingKeys 指出系统原来使用的密钥目录。");
     }
 
     /// <summary>Flushes the key files before a data key is stored under them, because the framework does not promise that its files are on disk.</summary>

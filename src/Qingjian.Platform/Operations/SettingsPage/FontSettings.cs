@@ -117,12 +117,12 @@ internal static class FontSettings
         if (file.Length > LargestFont)
             return Refusal.OfField("font-too-large", "file", $"字体文件不能超过 {LargestFont >> 20} MB。请上传只含一种字体的文件。");
         if (current.Files.Count >= MaxFiles)
-            return Refusal.OfField("font-too-many", "file", $"最多保存 {MaxFiles} 个字体文件。请先移除不用的。");
+            return Refusal.OfField("font-too-many", "file", $"最多保存 {MaxFiles} 个字体文件。请先移除不再使用的字体。");
         await using var content = file.OpenReadStream();
         if (!(await FontFiles.Examine(content, ct)).Try(out var font, out var why))
             return why;
         if (current.Files.Exists(each => each.Sha256 == font.Sha256))
-            return Refusal.OfField("font-twice", "file", $"这个字体文件（{font.GetDisplayName()}）已经上传过了。");
+            return Refusal.OfField("font-twice", "file", $"该字体文件（{font.GetDisplayName()}）已经上传。");
         content.Position = 0;
         if (!(await store.SaveEvidence(content, file.FileName, caller.Current.DivisionCode, font.Sha256, ct)).Try(out var storedFile, out why))
             return why;

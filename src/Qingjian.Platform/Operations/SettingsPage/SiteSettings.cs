@@ -68,7 +68,7 @@ internal static class SiteSettings
         )
             return RefuseAddress("请填写以 https:// 开头的网址，例如 https://sthjj.example.gov.cn。");
         if (uri.IsLoopback || uri.Host is "0.0.0.0" or "[::]")
-            return RefuseAddress("这个地址只有服务器自己能打开。请填写企业和群众在自己的手机上能打开的网址。");
+            return RefuseAddress("该地址仅服务器本机可访问。请填写企业和群众在自己的手机上能打开的网址。");
         // An address copied from the public site includes that page's path.
         if (uri.AbsolutePath != "/" && !new PathString(uri.AbsolutePath).StartsWithSegments("/public", StringComparison.Ordinal))
             return RefuseAddress($"系统不能放在网站的子目录下。请只填到域名和端口，例如 {uri.GetLeftPart(UriPartial.Authority)}。");

@@ -16,7 +16,7 @@ public sealed partial class Cells
     public void ReportFilled(string title, string? value, string? why = null, bool byDefault = false)
     {
         if (!string.IsNullOrEmpty(value) && IsEmpty(title))
-            ReportStored(title, value, why ?? "没有填写，取默认值。", byDefault || why is null);
+            ReportStored(title, value, why ?? "未填写，取默认值。", byDefault || why is null);
     }
 
     /// <summary>Reports the day that is stored for a cell that was left empty.</summary>

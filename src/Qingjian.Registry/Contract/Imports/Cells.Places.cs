@@ -13,7 +13,7 @@ public sealed record DrawnRow(string Name, Geometry Geometry);
 public sealed partial class Cells
 {
     /// <summary>Begins the cell of a shape one of whose corners could not be read; the cause follows.</summary>
-    internal const string UnreadCorner = "读不出拐点：";
+    internal const string UnreadCorner = "无法识别拐点：";
 
     private DrawnRow? drawnRow;
 
@@ -51,7 +51,7 @@ public sealed partial class Cells
     {
         var text = Text(title);
         if (text.Length == 0 || text.StartsWith(UnreadCorner, StringComparison.Ordinal))
-            return Refuse(text.Length > 0 ? text : $"这一行没有{(area ? "面" : "线")}。请填写{title}；地图文件请核对图形的种类，以及是否损坏。");
+            return Refuse(text.Length > 0 ? text : $"该行没有{(area ? "面" : "线")}。请填写{title}；地图文件请核对图形的种类，以及是否损坏。");
         if (!ShapeText.Read(text, area).Try(out var read, out var why))
             return Refuse(why.Message);
         var callerDivision = scope.PadRight(6, '0');
@@ -63,7 +63,9 @@ public sealed partial class Cells
             if (meridians.FindAll(meridian => !LiesOutside(corner.ToDegrees(meridian).Geometry)) is { Count: > 0 } fittingMeridians)
                 meridians = fittingMeridians;
             var words = meridians.ConvertAll(meridian => string.Create(CultureInfo.InvariantCulture, $"中央经线{meridian}°"));
-            if ((words.Count == 1 ? words[0] : AskMeaning(title, "没有带号的平面坐标", words, "看不出中央经线，它一般写在坐标表的说明里。")) is not { } chosen)
+            if (
+                (words.Count == 1 ? words[0] : AskMeaning(title, "没有带号的平面坐标", words, "无法判断中央经线，一般可见于坐标表的说明中。")) is not { } chosen
+            )
                 return null;
             read = read.ToDegrees(meridians[words.IndexOf(chosen)]);
         }
@@ -76,8 +78,8 @@ public sealed partial class Cells
         if (outside)
             Note(title, $"图形不在{divisions.NameOf(callerDivision)}，请核对坐标。");
         var parts = read.Geometry.NumGeometries;
-        var joinedNote = parts > shape.NumGeometries ? (area ? $"{parts}块中重叠或者相连的已合并。" : $"{parts}段已在端点相接处连成一条。") : "";
-        var repairedNote = area && joinedNote.Length == 0 && !read.Geometry.IsValid ? "边界与自己相交或者重合的地方已修整。" : "";
+        var joinedNote = parts > shape.NumGeometries ? (area ? $"{parts}块中重叠或相连的已合并。" : $"{parts}段已在端点相接处连成一条。") : "";
+        var repairedNote = area && joinedNote.Length == 0 && !read.Geometry.IsValid ? "边界自相交或重合处已修整。" : "";
         ReportStored(title, Outlines.Describe(shape), $"{read.How}{joinedNote}{repairedNote}" is { Length: > 0 } how ? how : null);
         return shape;
 

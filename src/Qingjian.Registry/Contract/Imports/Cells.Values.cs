@@ -62,7 +62,7 @@ public sealed partial class Cells
         if (TwoLimits().Match(UserInput.ToHalfWidth(text)) is { Success: true } two)
         {
             var both = two.Groups["limit"].Captures.Select(limit => two.Groups["sign"].Value + limit.Value + two.Groups["unit"].Value).ToList();
-            if (AskMeaning(title, text, both, "有两个限值，括号里的另有适用条件，如水温不高于12℃。") is not { } chosen)
+            if (AskMeaning(title, text, both, "有两个限值，括号中的另有适用条件，如水温不高于12℃。") is not { } chosen)
                 return null;
             text = chosen;
         }
@@ -152,7 +152,7 @@ public sealed partial class Cells
         else if (!InWords().IsMatch(text))
             return Day(title);
         else if (!allowsWords)
-            MarkUnreadable(title, $"“{Text(title)}”没有写明是哪一天，请填写最后一天，如2026-06-30。");
+            MarkUnreadable(title, $"“{Text(title)}”未注明具体日期，请填写最后一天，如2026-06-30。");
         return due;
     }
 
@@ -166,15 +166,15 @@ public sealed partial class Cells
         {
             if (last < term.First)
                 MarkUnreadable(title, $"“{text}”的止日早于起日，请核对。");
-            return ReportDay(last, "取这段期间的最后一天。");
+            return ReportDay(last, "取该段期间的最后一天。");
         }
         if (UserInput.ReadEndOfMonth(text) is { } end)
-            return ReportDay(end, "只写到月，按这个月的最后一天。");
+            return ReportDay(end, "仅填写到月，按该月的最后一天。");
         if (UserInput.ReadMonths(text) is not { } months)
             return Day(title);
         if (first is { Year: < 9000 } start)
-            return ReportDay(start.AddMonths(months).AddDays(-1), $"从起始日期算{text}。");
-        MarkUnreadable(title, $"没有起始日期，算不出“{text}”到哪一天。请填写起始日期，或者写成2026-01-31。");
+            return ReportDay(start.AddMonths(months).AddDays(-1), $"自起始日期起算{text}。");
+        MarkUnreadable(title, $"没有起始日期，无法计算“{text}”的截止日期。请填写起始日期，或写成2026-01-31。");
         return null;
 
         DateOnly ReportDay(DateOnly day, string why)
@@ -191,7 +191,7 @@ public sealed partial class Cells
         if (text.Length == 0)
             return false;
         if (UserInput.Flag(text, title) is not { } yes)
-            return AskChoice(title, text, YesNo, "看不出是“是”还是“否”。") == "是";
+            return AskChoice(title, text, YesNo, "无法判断是“是”还是“否”。") == "是";
         ReportStored(title, yes ? "是" : "否");
         return yes;
     }
@@ -268,7 +268,7 @@ public sealed partial class Cells
         {
             MarkUnreadable(
                 title,
-                Math.Abs(number) > MaxPlausible ? "数值太大，请核对。" : $"单位{UnitText.Format(typed)}不能换算为该因子的单位{UnitText.Format(unit)}，请核对。"
+                Math.Abs(number) > MaxPlausible ? "数值过大，请核对。" : $"单位{UnitText.Format(typed)}不能换算为该因子的单位{UnitText.Format(unit)}，请核对。"
             );
             return null;
         }
@@ -287,7 +287,7 @@ public sealed partial class Cells
         bound switch
         {
             Bound.Below => "低于检出限，按一半记。",
-            Bound.Above => "高于测量范围，按这个数记，实际更高。",
+            Bound.Above => "高于测量范围，按该数值记录，实际值更高。",
             _ => null,
         };
 
@@ -387,7 +387,7 @@ public sealed partial class Cells
         ];
         var why =
             near.Count == 0 ? "不在选项中。"
-            : match.Turned ? $"与“{near[0].Word}”差在否定或者限定的字上。"
+            : match.Turned ? $"与“{near[0].Word}”相比，否定或限定性的文字不同。"
             : $"与{string.Concat(near.Take(3).Select(one => $"“{one.Word}”"))}相近，但不相同。";
         return AskChoice(title, text, options, why) is { } chosen ? choices.Select(choice => choice.Word).ToList().IndexOf(chosen) : -1;
     }

@@ -35,7 +35,7 @@ public sealed partial class Cells(IReadOnlyList<TemplateColumn> columns, ImportR
         if (SheetText.CheckCell(text) is { } fault)
             MarkUnreadable(title, fault);
         else if (HasLostDigits(title, text))
-            MarkUnreadable(title, $"表格软件把这一格写成了{text}，末几位已经丢失。请把该列设为文本格式，按原件重新填写。");
+            MarkUnreadable(title, $"表格软件将该单元格显示为{text}，末几位已经丢失。请将该列设为文本格式，按原件重新填写。");
         else
             return text;
         return "";

@@ -20,7 +20,7 @@ public sealed partial class Owners
         var matches = all.FindAll(o => UserInput.NameKey(o.Name) == name || UserInput.NameKey(o.Code + o.Name) == name);
         if (matches is [var one])
         {
-            cells.ReportMatch(title, FormatCodeAndName(one), "按排放口名称找到。");
+            cells.ReportMatch(title, FormatCodeAndName(one), "按排放口名称匹配。");
             return one;
         }
         if (matches.Count > 1)
@@ -28,8 +28,8 @@ public sealed partial class Owners
                 title,
                 matches,
                 FormatCodeAndName,
-                "有几个排放口叫这个名称。",
-                $"“{owner.Name}”有{matches.Count}个排放口叫“{text}”，请改填排放口编号。"
+                "存在多个同名排放口。",
+                $"“{owner.Name}”有{matches.Count}个排放口名为“{text}”，请改填排放口编号。"
             );
         var (contained, open) = (FindOutletCode(text), all.FindAll(o => !o.Closed));
         var coded = all.Find(o => o.Code == contained);
@@ -42,14 +42,14 @@ public sealed partial class Owners
         else if (contained is not null || (all.Count == 0 && text.Length > 0))
             cells.AddFault(title, $"“{owner.Name}”没有编号为{contained ?? code}的排放口，请先登记排放口。");
         else if (text.Length == 0)
-            return cells.AskWhich(title, open, LabelWithFirm, "表里没有写是哪个排放口。", "请填写排放口编号。", open.Count > 1 ? fileLabel : null);
+            return cells.AskWhich(title, open, LabelWithFirm, "表中未填写排放口。", "请填写排放口编号。", open.Count > 1 ? fileLabel : null);
         else
             return cells.AskWhich(
                 title,
                 open,
                 LabelWithFirm,
-                "没有登记这个名称的排放口。",
-                $"“{owner.Name}”没有叫“{text}”的排放口，请改填编号，或者先登记排放口。"
+                "未登记该名称的排放口。",
+                $"“{owner.Name}”没有名为“{text}”的排放口，请改填编号，或先登记排放口。"
             );
         return null;
     }
@@ -65,7 +65,13 @@ public sealed partial class Owners
     {
         var name = UserInput.NameKey(cells.Text(title));
         if (all.Find(o => o != coded && UserInput.NameKey(coded.Code + o.Name) == name) is { } named)
-            return cells.AskWhich(title, [coded, named], LabelWithFirm, "编号和名称是两个排放口。", $"{coded.Code}不叫“{named.Name}”，请核对是哪个排放口。");
+            return cells.AskWhich(
+                title,
+                [coded, named],
+                LabelWithFirm,
+                "编号和名称分属不同的排放口。",
+                $"{coded.Code}的名称不是“{named.Name}”，请核对排放口。"
+            );
         cells.ReportStored(title, coded.Code, byDefault: true);
         return coded;
     }

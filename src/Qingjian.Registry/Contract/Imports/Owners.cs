@@ -95,26 +95,26 @@ public sealed partial class Owners
         var text = cells.Text(title);
         if (text.Length == 0 && onlyEnterprise is not null)
         {
-            cells.ReportFilled(title, onlyEnterprise.Name, "没有填写，取唯一的一家。");
+            cells.ReportFilled(title, onlyEnterprise.Name, "未填写，取唯一的一家。");
             return onlyEnterprise;
         }
         if (text.Length == 0)
         {
-            cells.AddFault(title, "请填写企业的统一社会信用代码或者全称。");
+            cells.AddFault(title, "请填写企业的统一社会信用代码或全称。");
             return null;
         }
         var matches = FindByText(text);
         if (matches.Count == 1 || (matches.Count > 1 && matches.All(e => e.CreditCode is not null && e.CreditCode == matches[0].CreditCode)))
             return Pick(matches, text, cells, title);
         return matches.Count > 1
-            ? cells.AskWhich(title, matches, Label, $"有{matches.Count}家企业叫这个名称。", $"有{matches.Count}家企业叫“{text}”，请改填统一社会信用代码。")
+            ? cells.AskWhich(title, matches, Label, $"有{matches.Count}家同名企业。", $"有{matches.Count}家企业名为“{text}”，请改填统一社会信用代码。")
             : TakeOtherLegalForm(cells, title)
                 ?? cells.AskWhich(
                     title,
                     FindSimilar(text),
                     Label,
-                    "没有登记这个名称，只有相近的。",
-                    $"管辖范围内没有登记“{text}”，请先登记企业，或者核对代码和名称。"
+                    "未登记该名称，仅有相近的名称。",
+                    $"管辖范围内未登记“{text}”，请先登记企业，或核对代码和名称。"
                 );
     }
 
@@ -129,7 +129,7 @@ public sealed partial class Owners
         var matches = FindEnterprise(cells, cells.Text(nameTitle).Length > 0 ? nameTitle : codeTitle);
         if (matches?.CreditCode is not { } registered || !code.Any(char.IsAsciiDigit) || code.Length == 1 || code == matches.PermitNo)
             return matches;
-        cells.AddFault(codeTitle, $"“{matches.Name}”登记的信用代码是{registered}，与这里的{code}不同，请核对。");
+        cells.AddFault(codeTitle, $"“{matches.Name}”登记的信用代码是{registered}，与此处的{code}不同，请核对。");
         return null;
     }
 
@@ -150,7 +150,7 @@ public sealed partial class Owners
             title,
             name,
             [.. similar.Select(Label).Order(StringComparer.Ordinal), Cells.NoneOfThem],
-            "没有登记这个名称，只有相近的。"
+            "未登记该名称，仅有相近的名称。"
         );
         if (chosen == Cells.NoneOfThem)
             cells.ReportStored(title, name);
@@ -187,14 +187,14 @@ public sealed partial class Owners
     private static SourceEnterprise? Pick(IReadOnlyList<SourceEnterprise> plants, string text, Cells cells, string title)
     {
         if (!Plants.Pick(plants, text, text).Try(out var plant, out var why))
-            return cells.AskWhich(title, plants, Label, $"这个单位有{plants.Count}个厂区。", why.Message);
+            return cells.AskWhich(title, plants, Label, $"该单位有{plants.Count}个厂区。", why.Message);
         var code = Plants.NormaliseCode(text);
         cells.ReportMatch(
             title,
             plant.Name,
             text.Length == 0 || code == plant.CreditCode || code == plant.PermitNo ? null
-                : UserInput.NameKey(text) == UserInput.NameKey(plant.LegalName) ? "按营业执照名称找到。"
-                : "登记的名称与表中不同：按代码或者合并前的名称找到，请核对。"
+                : UserInput.NameKey(text) == UserInput.NameKey(plant.LegalName) ? "按营业执照名称匹配。"
+                : "登记的名称与表中不同：按代码或合并前的名称匹配，请核对。"
         );
         return plant;
     }

@@ -100,7 +100,7 @@ internal sealed class ReadFiles(RegistryDb db, ISources sources, IDivisions divi
             await ExtendClaim(id, ct);
         }
         if (files > 0)
-            await take.FinishBatch(id, kind, judge, $"{files}个文件，收下{taken}行", ct);
+            await take.FinishBatch(id, kind, judge, $"{files}个文件，接收{taken}行", ct);
         else
             await ImportBatch.Release(id, db);
         live.Raise("imports");
@@ -167,7 +167,7 @@ internal sealed class ReadFiles(RegistryDb db, ISources sources, IDivisions divi
                 ? $"{bad.Row.DescribePlace()}：{bad.Faults[0].Message}"
                 : table
                     .Left.Where(what => what.StartsWith("工作表", StringComparison.Ordinal) && !what.Contains("填写说明", StringComparison.Ordinal))
-                    .Select(what => $"没有读{what}。")
+                    .Select(what => $"未读取{what}。")
                     .FirstOrDefault(),
             Doubts =
             [

@@ -36,11 +36,11 @@ internal sealed class WatchFolders(
             var folder = Directory.CreateDirectory(path);
             if (isNew && !OperatingSystem.IsWindows())
                 folder.UnixFileMode = folder.Parent!.UnixFileMode & ~(UnixFileMode.SetUser | UnixFileMode.SetGroup | UnixFileMode.StickyBit);
-            return folder.LinkTarget is null ? null : $"{path} 是一个链接，请系统管理员把它换成文件夹。";
+            return folder.LinkTarget is null ? null : $"{path} 是一个链接，请系统管理员将其换成文件夹。";
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
-            return $"文件夹 {path} 建不了，请系统管理员把它交给运行清鉴的用户。";
+            return $"文件夹 {path} 无法创建，请系统管理员将其交给运行清鉴的用户。";
         }
     }
 
@@ -59,7 +59,7 @@ internal sealed class WatchFolders(
 
     private async Task<string?> Import(WatchedFolder folder, string path, CancellationToken ct)
     {
-        var postEndedFault = $"{folder.PersonName}已经不在可以导入的岗位上，自动导入停了。请由现在负责的人重新开启。";
+        var postEndedFault = $"{folder.PersonName}已不在有导入权限的岗位，自动导入已停止。请由现负责人重新开启。";
         if (await holders.FindCaller(folder.PostId, ct) is not { } caller)
             return postEndedFault;
         await using var scope = scopes.CreateAsyncScope();
@@ -74,8 +74,7 @@ internal sealed class WatchFolders(
         var entries = new DirectoryInfo(path).EnumerateFileSystemInfos("*", ScanOptions).Where(entry => !SheetFiles.IsJunkFile(entry.Name)).ToList();
         // A name that is not UTF-8 is listed with replacement characters, and cannot be opened.
         var garbled = entries.Count(entry => entry.Name.Contains('\uFFFD', StringComparison.Ordinal) && !Path.Exists(entry.FullName));
-        var fault =
-            garbled == 0 ? null : $"有{garbled}个文件或者子文件夹的名称是乱码，没有导入。请改用字母和数字命名，或者请系统管理员把上传工具的编码设为 UTF-8。";
+        var fault = garbled == 0 ? null : $"有{garbled}个文件或子文件夹的名称是乱码，未导入。请改用字母和数字命名，或请系统管理员将上传工具的编码设为 UTF-8。";
         var files = seen.SelectUnchanged(path, [.. entries.OfType<FileInfo>().Where(file => file.Exists && file.Length > 0)])
             .OrderBy(file => file.LastWriteTimeUtc)
             .ThenBy(file => file.FullName, StringComparer.Ordinal)
@@ -97,7 +96,7 @@ internal sealed class WatchFolders(
             }
             catch (Exception failed) when (failed is IOException or UnauthorizedAccessException)
             {
-                fault = $"“{SentName.Sanitise(file.Name)}”读不了或者移不走，请系统管理员让运行清鉴的用户可以读写文件夹 {path}，并且可以读取其中的文件。";
+                fault = $"“{SentName.Sanitise(file.Name)}”无法读取或移动，请系统管理员授权运行清鉴的用户读写文件夹 {path}，并读取其中的文件。";
             }
         if (batch is not null)
             await fileReader.Run(batch.Id, kind, folder.Judges, ct);
@@ -135,7 +134,7 @@ internal sealed class WaitingFilesInbox(RegistryDb db, IServiceProvider services
             $"{Page}?batch={batch.Id}"
         )
         {
-            Matter = $"{batch.Files}个文件没有导完",
+            Matter = $"{batch.Files}个文件未导入完毕",
         });
         if (folder.Fault is { } fault)
             items.Insert(0, new(Kind, division, "自动导入", "查看", "自动监测", folder.At, DueAt: null, "有故障", Page) { Matter = fault });

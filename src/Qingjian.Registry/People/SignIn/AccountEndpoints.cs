@@ -124,7 +124,7 @@ internal static class AccountEndpoints
             .WithMetadata(Reauthentication.ByPolicy)
             .WithSummary("结束账号的一个岗位");
         accounts.MapPost("/{id}/disabled", Disable).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("停用或启用账号");
-        accounts.MapPost("/{id}/password", SetPassword).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("重设账号的口令");
+        accounts.MapPost("/{id}/password", SetPassword).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("重设账号的密码");
         RestoreAccess.Map(accounts);
         BindIdentity.Map(app, accounts);
         var policy = app.MapGroup("/api/sign-in-policy").WithTags("accounts");
@@ -306,20 +306,20 @@ internal static class AccountEndpoints
         if (await QueryManageable(db).FirstOrDefaultAsync(a => a.Id == id, ct) is not { } account)
             return Refusal.NotFound;
         if (db.Caller.Is(account.PersonId))
-            return Vocabulary.Refusal.Of("own-account", "自己的口令请在右上角菜单“修改口令”中修改。");
+            return Vocabulary.Refusal.Of("own-account", "自己的密码请在右上角菜单“修改密码”中修改。");
         var posts = await db.Posts.AsNoTracking().Where(p => p.PersonId == account.PersonId).ToListAsync(ct);
         if (PasswordRules.CheckPassword(await policies.GetCurrent(ct), account, posts, request.Password) is { } why)
             return Vocabulary.Refusal.OfField("weak-password", "password", why);
         ChangePassword.SetPassword(account, request.Password, mustChange: true, db, users);
         db.Sessions.RemoveRange(await db.Sessions.Where(s => s.AccountId == id).ToListAsync(ct));
-        await db.Commit(new AuditRecord("account.password", "account", id, "重设口令"), ct);
+        await db.Commit(new AuditRecord("account.password", "account", id, "重设密码"), ct);
         await credentials.Unlock(account);
         return null;
     }
 
     private static Vocabulary.Refusal? CheckThirdPartyChosen(Post post) =>
         post is { Role: Role.ThirdParty, OrganisationId: null }
-            ? Vocabulary.Refusal.OfField("post-third-party", "organisation", "请选择已登记的第三方机构；还没有登记的，先在“第三方机构”中登记。")
+            ? Vocabulary.Refusal.OfField("post-third-party", "organisation", "请选择已登记的第三方机构；尚未登记的，先在“第三方机构”中登记。")
             : null;
 
     // Links the post to a registered organisation that the request gives only by name, because a post without one cannot act for its office.

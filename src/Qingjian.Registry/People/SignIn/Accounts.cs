@@ -41,11 +41,11 @@ internal sealed class Accounts(SignInDb db, UserManager<Account> users)
             return account;
         var firstError = result.Errors.First();
         return firstError.Code == nameof(IdentityErrorDescriber.DuplicateUserName)
-            ? Refusal.OfField("account-name-taken", "name", $"登录名“{name}”已有人使用，请换一个。")
+            ? Refusal.OfField("account-name-taken", "name", $"登录名“{name}”已被使用，请更换。")
             : Refusal.OfField(
                 "account-input",
                 "password",
-                firstError.Code == "weak-password" ? firstError.Description : $"登录名或口令不符合要求（{firstError.Code}）。"
+                firstError.Code == "weak-password" ? firstError.Description : $"登录名或密码不符合要求（{firstError.Code}）。"
             );
     }
 
@@ -56,7 +56,7 @@ internal sealed class Accounts(SignInDb db, UserManager<Account> users)
         if (EnterpriseRoles.Contains(post.Role) == string.IsNullOrEmpty(post.EnterpriseId))
             return Refusal.OfField("post-enterprise", "enterpriseId", "企业岗位须指明所属企业，其他岗位不能指定企业。");
         if (post.Until < post.Since)
-            return Refusal.OfField("post-days", "until", "代理的最后一天不能早于第一天，也不能早于今天。");
+            return Refusal.OfField("post-days", "until", "代理的截止日不能早于起始日，也不能早于今天。");
         var storedPosts = await db.Posts.Where(p => p.PersonId == post.PersonId).ToListAsync(ct);
         var roles = storedPosts
             .Concat(db.Posts.Local.Where(p => p.PersonId == post.PersonId))
@@ -81,14 +81,14 @@ internal sealed class Accounts(SignInDb db, UserManager<Account> users)
     public static Refusal? CheckRoleSeparation(IReadOnlyList<Role> roles, bool smallOffice) =>
         !MixesAdministratorRole(roles) ? null
         : roles.Contains(Role.BureauLeader)
-            ? Refusal.OfField("administrators-apart", "role", "三员分立：局领导批准和监督管理员的操作，自己不能做管理员。请先把管理员的岗位交给另一人。")
+            ? Refusal.OfField("administrators-apart", "role", "三员分立：局领导批准和监督管理员的操作，本人不能担任管理员。请先将管理员的岗位交给另一人。")
         : !roles.All(role => Administrators.Contains(role) || RolesNeedingPerson.Contains(role))
-            ? Refusal.OfField("administrators-apart", "role", "三员分立：管理员不能兼任企业或者其他单位的岗位。")
+            ? Refusal.OfField("administrators-apart", "role", "三员分立：管理员不能兼任企业或其他单位的岗位。")
         : smallOffice ? null
         : Refusal.OfField(
             "administrators-apart",
             "role",
-            "系统、安全、审计管理员三员分立：同一人不能兼任其中两员，也不能兼任业务岗位。人手不够的，请局领导先在“管理员兼任”中允许兼任。"
+            "系统、安全、审计管理员三员分立：同一人不能兼任其中两员，也不能兼任业务岗位。如人员不足，请局领导先在“管理员兼任”中允许兼任。"
         );
 
     /// <summary>Whether the caller is a security administrator and the given person is somebody else with the same name.</summary>
@@ -97,7 +97,7 @@ internal sealed class Accounts(SignInDb db, UserManager<Account> users)
 
     /// <summary>The refusal of giving one's own name to an account that already has posts.</summary>
     public static Refusal RefuseOwnName(string field) =>
-        Refusal.OfField("own-name", field, "这会使另一个账号与您同名。确是两个人的，请由另一位安全管理员办理；本人要兼任的，请给自己的账号申请岗位。");
+        Refusal.OfField("own-name", field, "这会使另一个账号与您同名。如确为不同人员，请由另一位安全管理员办理；如本人需兼任，请为本人账号申请岗位。");
 
     private async Task<bool> IsForNamesake(Post post, CancellationToken ct)
     {

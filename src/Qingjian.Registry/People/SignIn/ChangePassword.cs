@@ -27,25 +27,25 @@ internal static class ChangePassword
         var personId = db.Caller.PersonId;
         var account = await sessions.LoadAccount(ct);
         if (request.Current.Length == 0 && !sessions.InUse.CameWithSlip(account, db.Now))
-            return Refusal.OfField("password-current", "current", "请填写原口令。");
+            return Refusal.OfField("password-current", "current", "请填写原密码。");
         if ((request.Current.Length == 0 ? true : await credentials.VerifyPassword(account, request.Current)) is not { } isCorrect)
-            return Refusal.OfField("password-locked", "current", "原口令连续输错，已暂时锁定，请稍后再试；忘记口令请联系安全管理员。");
+            return Refusal.OfField("password-locked", "current", "原密码连续输错，已暂时锁定，请稍后再试；忘记密码请联系安全管理员。");
         if (!isCorrect)
         {
-            await db.Commit(new AuditRecord("account.password-fail", "account", account.Id, "修改口令时原口令不对"), ct);
-            return Refusal.OfField("password-current", "current", "原口令不对，请重新输入；连续输错会暂时锁定。");
+            await db.Commit(new AuditRecord("account.password-fail", "account", account.Id, "修改密码时原密码不对"), ct);
+            return Refusal.OfField("password-current", "current", "原密码不正确，请重新输入；连续输错会暂时锁定。");
         }
         var policy = await policies.GetCurrent(ct);
         var posts = await db.Posts.AsNoTracking().Where(p => p.PersonId == personId).ToListAsync(ct);
         if (PasswordRules.CheckPassword(policy, account, posts, request.Password) is { } why)
             return Refusal.OfField("weak-password", "password", why);
         if (await WasUsed(account, request.Password, policy.Remembered, db, users, ct))
-            return Refusal.OfField("password-reused", "password", $"新口令不能与现在的或最近 {policy.Remembered} 次用过的口令相同。");
+            return Refusal.OfField("password-reused", "password", $"新密码不能与当前密码或最近 {policy.Remembered} 次用过的密码相同。");
 
         SetPassword(account, request.Password, mustChange: false, db, users);
         var currentHash = Sessions.HashOf(Sessions.ReadSecret(http.Request)!);
         db.Sessions.RemoveRange(await db.Sessions.Where(s => s.AccountId == account.Id && s.Hash != currentHash).ToListAsync(ct));
-        await db.Commit(new AuditRecord("account.own-password", "account", account.Id, "修改本人口令"), ct);
+        await db.Commit(new AuditRecord("account.own-password", "account", account.Id, "修改本人密码"), ct);
         return null;
     }
 

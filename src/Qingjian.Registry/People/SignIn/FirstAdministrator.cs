@@ -41,7 +41,7 @@ internal static class FirstAdministrator
         if (!isCodeCorrect || await db.Accounts.AnyAsync(ct))
             return Refusal.Of(
                 "setup-code",
-                "链接无效或已经用过。清鉴每次启动都会换一个链接，请在服务器上执行 sudo qingjian address 查看；已有管理员时请直接登录。"
+                "链接无效或已经用过。清鉴每次启动均会更换链接，请在服务器上执行 sudo qingjian address 查看；已有管理员时请直接登录。"
             );
         caller.Current = Caller.System;
         var person = NewId.Make();

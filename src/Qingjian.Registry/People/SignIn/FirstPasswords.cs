@@ -63,11 +63,11 @@ internal static class ReissuePasswords
         if (accounts.Count < ids.Count)
             return Refusal.NotFound;
         if (accounts.Exists(account => db.Caller.Is(account.PersonId)))
-            return Refusal.Of("own-account", "自己的口令请在右上角菜单“修改口令”中修改。");
+            return Refusal.Of("own-account", "自己的密码请在右上角菜单“修改密码”中修改。");
         if (!request.Forgotten && accounts.Find(account => !account.MustChange) is { } accountInUse)
             return Refusal.Of(
                 "password-chosen",
-                $"{accountInUse.DisplayName}已经设了自己的口令，不再重发。请刷新后重新选择；本人忘记口令的，打开其账号“重设口令”。"
+                $"{accountInUse.DisplayName}已自行设置密码，不再重发。请刷新后重新选择；本人忘记密码的，打开其账号“重设密码”。"
             );
         using var turn = await HashingLine.Enter(ct);
         if (turn is null)
@@ -78,7 +78,7 @@ internal static class ReissuePasswords
         foreach (var account in accounts)
             slips.Add(await passwords.IssuePassword(account, [.. posts[account.PersonId]], ct));
         db.Sessions.RemoveRange(await db.Sessions.Where(session => ids.Contains(session.AccountId)).ToListAsync(ct));
-        var actionName = request.Forgotten ? "重设口令" : "重发初始口令";
+        var actionName = request.Forgotten ? "重设密码" : "重发初始密码";
         await db.CommitAll([.. accounts.Select(account => new AuditRecord("account.password", "account", account.Id, $"{actionName} {account.UserName}"))], ct);
         foreach (var account in accounts)
             await credentials.Unlock(account);

@@ -59,21 +59,19 @@ internal static class IdentifyCaller
         // All tabs of a browser share one session. A page names the post that it shows, so that it never acts as somebody else.
         if (http.Request.Headers["X-Post"] is [{ } pagePostId] && pagePostId != caller.PostId && caller.CombinedPosts.All(each => each.PostId != pagePostId))
             return Refusal
-                .Of("signed-out", "这个浏览器换了登录的人员或者岗位，本次操作没有办理。请回到原来的岗位再办。")
+                .Of("signed-out", "该浏览器的登录人员或岗位已变更，本次操作未执行。请切换回原岗位后办理。")
                 .WithStatus(StatusCodes.Status401Unauthorized);
         // An enrolled phone names its owner, by the id that he had when he enrolled it.
         if (http.Request.Headers["X-Person"] is [{ } owner] && !caller.Is(owner))
-            return Refusal
-                .Of("other-person", "这个浏览器现在登录的是别人的账号。请在“我”里用您自己的账号重新登录。")
-                .WithStatus(StatusCodes.Status401Unauthorized);
+            return Refusal.Of("other-person", "该浏览器当前登录的是他人账号。请在“我”中用本人账号重新登录。").WithStatus(StatusCodes.Status401Unauthorized);
         var isSessionEndpoint = http.Request.Path.StartsWithSegments("/api/session");
         if (!isSessionEndpoint && session.IsPasswordDue(account, policy, now))
-            return Refusal.Of("password-due", "首次登录，或者口令被重设、到期、过于简单时，须先修改口令才能继续。").WithStatus(StatusCodes.Status403Forbidden);
+            return Refusal.Of("password-due", "首次登录，或密码被重设、到期、过于简单时，须先修改密码才能继续。").WithStatus(StatusCodes.Status403Forbidden);
         if (!isSessionEndpoint && session.IsFactorDue(account, policy, caller))
             return Refusal.Of("factor-due", "按登录策略，您须先设置动态码才能继续。请刷新页面，按提示设置。").WithStatus(StatusCodes.Status403Forbidden);
         // A token was made without the second factor, perhaps before there was one.
         if (session.Kind != Sessions.Browser && caller.May(permission) && endpoint.GetMetadata<Reauthentication>() == Reauthentication.Always)
-            return Refusal.Of("browser-only", "这一步不能用令牌办理，请登录后在页面上办理。").WithStatus(StatusCodes.Status403Forbidden);
+            return Refusal.Of("browser-only", "该操作不能用令牌办理，请登录后在页面上办理。").WithStatus(StatusCodes.Status403Forbidden);
         return
             !HttpMethods.IsGet(http.Request.Method)
             && caller.May(permission)

@@ -19,5 +19,5 @@ internal static class LastAdministrator
                 permanentPosts.Any(other => !isEnding(other) && endingPost.Division.StartsWith(DivisionScope.Prefix(other.Division), StringComparison.Ordinal))
             )
             ? null
-            : Refusal.Of("last-administrator", "这是本辖区最后一位长期在任的安全管理员，此后就没有人能管理账号。请先任命接任的安全管理员，再办理。");
+            : Refusal.Of("last-administrator", "这是本辖区最后一位长期在任的安全管理员，此后将无人管理账号。请先任命接任的安全管理员，再办理。");
 }

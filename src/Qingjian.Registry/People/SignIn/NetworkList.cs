@@ -16,12 +16,12 @@ internal static class NetworkList
             .Distinct()
             .ToList();
         if (texts.Count > MaxNetworks)
-            return Refusal.OfField("networks", field, $"最多写{MaxNetworks}个地址或网段，请把相邻的合成一个网段。");
+            return Refusal.OfField("networks", field, $"最多填写{MaxNetworks}个地址或网段，请将相邻的合成一个网段。");
         if (texts.Find(text => Networks.ParseNetwork(text) is null) is { } invalidText)
             return Refusal.OfField(
                 "networks",
                 field,
-                $"“{invalidText[..Math.Min(invalidText.Length, 50)]}”不能用。请写地址（10.0.0.5）或网段（10.0.0.0/24），不写域名，也不能包括所有地址。"
+                $"“{invalidText[..Math.Min(invalidText.Length, 50)]}”无效。请填写地址（10.0.0.5）或网段（10.0.0.0/24），不能填写域名，也不能包括所有地址。"
             );
         return string.Join(',', texts);
     }

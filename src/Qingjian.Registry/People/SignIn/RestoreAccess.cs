@@ -6,7 +6,7 @@ namespace Qingjian.Registry.People.SignIn;
 /// <summary>Lets the security administrator restore access for another user who cannot sign in, never for the administrator's own account.</summary>
 internal static class RestoreAccess
 {
-    internal sealed record Request([FormField("理由", Hint = "请先当面或电话核实是本人，并写明怎样核实的")] string Reason);
+    internal sealed record Request([FormField("理由", Hint = "请先当面或电话核实是本人，并填写核实方式")] string Reason);
 
     public static void Map(RouteGroupBuilder accounts)
     {

@@ -65,7 +65,7 @@ internal static class ScreenKey
     private static async Task<Refusal?> IssueKey(Request request, SignInDb db, HttpContext http, CancellationToken ct)
     {
         if (request.Days is < 1 or > MaxDays)
-            return Refusal.OfField("screen-days", "days", $"挂屏的天数应在1到{MaxDays}之间。");
+            return Refusal.OfField("screen-days", "days", $"大屏常驻显示的天数应在1到{MaxDays}之间。");
         var (caller, secret) = (db.Caller, Sessions.NewSecret());
         var account = await db.Accounts.AsNoTracking().FirstAsync(each => each.PersonId == caller.PersonId, ct);
         await RemoveSession(db, http, ct);

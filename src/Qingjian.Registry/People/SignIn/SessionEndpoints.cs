@@ -40,7 +40,7 @@ internal static class SessionEndpoints
         session.MapDelete("/", SignOut).Requires(Permission.SignedIn).WithSummary("退出登录");
         session.MapPost("/post", Switch).Requires(Permission.SignedIn).WithSummary("切换岗位");
         session.MapGet("/waiting", ListWaitingPosts).Requires(Permission.SignedIn).WithSummary("本人其他岗位的待办数量");
-        session.MapPost("/password", ChangePassword.Handle).Requires(Permission.SignedIn).WithSummary("修改本人的口令");
+        session.MapPost("/password", ChangePassword.Handle).Requires(Permission.SignedIn).WithSummary("修改本人的密码");
         session.MapPost("/confirm", ConfirmIdentity.Handle).Requires(Permission.SignedIn).WithSummary("再次验证身份");
         KeepOwnFactor.Map(session);
         var tokens = app.MapGroup("/api/tokens").WithTags("session");
@@ -109,7 +109,7 @@ internal static class SessionEndpoints
         var session = await db.Sessions.FirstAsync(s => s.Hash == hash, ct);
         var needsFactor = session.Kind != Sessions.Browser && post.Id != session.PostId && (await policies.GetCurrent(ct)).FactorRoles.Contains(post.Role);
         if (needsFactor && !(await sessions.LoadAccount(ct)).TwoFactorEnabled)
-            return Refusal.Of("factor-due", "按登录策略，这个岗位须先设置动态码。请登录后在页面上设置。").WithStatus(StatusCodes.Status403Forbidden);
+            return Refusal.Of("factor-due", "按登录策略，该岗位须先设置动态码。请登录后在页面上设置。").WithStatus(StatusCodes.Status403Forbidden);
         var activePosts = request.Together && post.EnterpriseId is not null ? await sessions.ListEnterprisePosts(me.PersonId, ct) : [post];
         (session.PostId, session.Together) = (post.Id, activePosts.Count > 1);
         caller.Current = Sessions.CallerOf(await db.Accounts.AsNoTracking().FirstAsync(a => a.Id == session.AccountId, ct), activePosts, me.Address);

@@ -11,7 +11,7 @@ internal sealed class WeComContacts(SignInDb db) : IEnterpriseContacts
             "企业微信账号",
             Optional = true,
             MaxLength = 64,
-            Hint = "本局企业微信通讯录中的账号（userid），不是姓名和手机号；留空就不再发送",
+            Hint = "本局企业微信通讯录中的账号（userid），不是姓名和手机号；留空则不再发送",
             Example = "例如：zhangsan"
         )]
             string? Account

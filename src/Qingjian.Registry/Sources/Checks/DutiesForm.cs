@@ -19,13 +19,13 @@ internal sealed class DutiesCheck(ISourceRules rules, FactorWords words)
     {
         var factors = form.Factors.Select((f, at) => CheckFactor(f, $"factors[{at}]", medium, faults, notes)).ToList();
         foreach (var duplicate in factors.GroupBy(f => f.Code).Where(g => g.Count() > 1))
-            faults.Add("factors", $"因子{GetFactorName(duplicate.Key)}重复了。");
+            faults.Add("factors", $"因子{GetFactorName(duplicate.Key)}重复。");
         var standards = form.Standards.Select((s, at) => CheckStandard(s, $"standards[{at}]", medium, faults)).ToList();
         var limits = form.Limits.Select((l, at) => CheckLimit(l, $"limits[{at}]", factors, medium, faults, notes)).ToList();
         foreach (var group in limits.Select((l, at) => (l, at)).GroupBy(x => (x.l.Code, x.l.Period, x.l.Basis)))
         foreach (var (a, b) in group.SelectMany((a, i) => group.Skip(i + 1).Select(b => (a, b))))
             if (a.l.From <= (b.l.Until ?? DateOnly.MaxValue) && b.l.From <= (a.l.Until ?? DateOnly.MaxValue))
-                faults.Add($"limits[{b.at}].from", $"{GetFactorName(b.l.Code)}的两条限值在时间上重叠，请先给前一条填写终止日期。");
+                faults.Add($"limits[{b.at}].from", $"{GetFactorName(b.l.Code)}的两条限值在时间上重叠，请先为前一条填写终止日期。");
         return form with { Factors = factors, Standards = standards, Limits = limits };
     }
 
@@ -51,7 +51,7 @@ internal sealed class DutiesCheck(ISourceRules rules, FactorWords words)
             var factor = factors.FirstOrDefault(f => f.Code == code);
             var expected = factor?.Unit ?? known?.Unit;
             if (factor is null && rules.FindFactor(code) is not null)
-                notes.Add(new($"{field}.code", $"该排放口还没有登记因子{GetFactorName(code)}。"));
+                notes.Add(new($"{field}.code", $"该排放口尚未登记因子{GetFactorName(code)}。"));
             if (expected is not null && !rules.AreComparable(unit, expected))
                 faults.Add(
                     $"{field}.unit",
@@ -64,16 +64,16 @@ internal sealed class DutiesCheck(ISourceRules rules, FactorWords words)
             faults.Add($"{field}.upper", "限值应大于0。");
         // 6-9 becomes a day in a spreadsheet, and 46182 when its format is lost.
         if (code == PhCode && limit.Upper > 14)
-            faults.Add($"{field}.upper", $"pH的限值应在0到14之间，现为{limit.Upper}；表格软件可能把6-9变成了日期。请把该列设为文本格式，重新填写。");
+            faults.Add($"{field}.upper", $"pH的限值应在0到14之间，现为{limit.Upper}；表格软件可能将6-9转换为日期。请将该列设为文本格式，重新填写。");
         if (limit.Lower is { } low && limit.Upper is { } high && low >= high)
             faults.Add($"{field}.lower", "下限应小于上限。");
         if (limit.Lower is not null && limit.Upper is null)
-            faults.Add($"{field}.upper", "有下限时也要填写上限，如pH 6到9。");
+            faults.Add($"{field}.upper", "有下限时也须填写上限，如pH 6到9。");
         if (limit.Until is { } until && until < limit.From)
             faults.Add($"{field}.until", "终止日期早于起始日期。");
         var reference = FormFields.ReadText(Reference, $"{field}.reference", limit.Reference, faults);
         if (reference.Length == 0)
-            faults.Add($"{field}.reference", "请填写依据，如排污许可证编号或者文件号。");
+            faults.Add($"{field}.reference", "请填写依据，如排污许可证编号或文件号。");
         return limit with { Code = code, Unit = unit, Reference = reference };
     }
 
@@ -89,7 +89,7 @@ internal sealed class DutiesCheck(ISourceRules rules, FactorWords words)
         if (factor.Decimals is < 0 or > 6)
             faults.Add($"{field}.decimals", "小数位数应在0到6之间。");
         if (factor.YearlyTonnes is <= 0)
-            faults.Add($"{field}.yearlyTonnes", "许可年排放量应大于0（吨/年）；没有许可量的不填。");
+            faults.Add($"{field}.yearlyTonnes", "许可年排放量应大于0（吨/年）；没有许可量的无需填写。");
         var unit = UnitText.Normalise(factor.Unit);
         if (unit.Length > 20)
             faults.Add($"{field}.unit", "单位过长。");
@@ -110,14 +110,14 @@ internal sealed class DutiesCheck(ISourceRules rules, FactorWords words)
         if (known.Count == 0)
             faults.Add(
                 $"{field}.standardNo",
-                $"本系统还没有标准“{standard.StandardNo}”的限值。请核对标准号，或者先到“系统管理 › 法规和规则 › 本地规则”导入这个标准。"
+                $"本系统尚无标准“{standard.StandardNo}”的限值。请核对标准号，或先到“系统管理 › 法规和规则 › 本地规则”导入该标准。"
             );
         else if (known.SelectMany(s => s.Categories).FirstOrDefault(c => c.Name == standard.Category) is not { } category)
             faults.Add($"{field}.category", DescribeUnknownCategory(standard, known, medium));
         else if (category.Medium != medium)
             faults.Add($"{field}.category", $"“{category.Name}”是{(category.Medium == Medium.Water ? "废水" : "废气")}限值，与排放口介质不符。");
         else if (category.Units is { } units && units != standard.Units)
-            faults.Add($"{field}.units", $"“{category.Name}”只适用于{DescribeAge(units)}单位：“新建或现有”请填“{DescribeAge(units)}”，或者改选类别。");
+            faults.Add($"{field}.units", $"“{category.Name}”只适用于{DescribeAge(units)}单位：“新建或现有”请填写“{DescribeAge(units)}”，或改选类别。");
         return known.Count == 0 ? standard : standard with { StandardNo = known[0].StandardNo };
     }
 
@@ -133,8 +133,8 @@ internal sealed class DutiesCheck(ISourceRules rules, FactorWords words)
         if (string.IsNullOrEmpty(typed))
             return $"请填写{number}的类别：{string.Join('、', all)}。";
         return all.FindAll(name => name.Contains(typed, StringComparison.Ordinal)) is [_, _, ..] similar
-            ? $"{number}里叫“{typed}”的有{similar.Count}类，请填写其中之一：{string.Join('、', similar)}。"
-            : $"{number}没有“{typed}”这一类。它的类别有：{string.Join('、', all)}。";
+            ? $"{number}中名为“{typed}”的有{similar.Count}类，请填写其中之一：{string.Join('、', similar)}。"
+            : $"{number}没有类别“{typed}”。现有类别：{string.Join('、', all)}。";
     }
 
     // GB18485—2014 and GB 18485-2014 are one standard.

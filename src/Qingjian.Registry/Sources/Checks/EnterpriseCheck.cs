@@ -126,12 +126,12 @@ internal sealed partial class EnterpriseCheck(Divisions divisions, PlaceCheck pl
         else if (zeroPadded is not null && zeroPadded.Code != code)
             faults.Add(
                 "industry",
-                $"“{text}”可能是{zeroPadded.Code}（{zeroPadded.Name}，表格软件会去掉开头的0），也可能是{code}（{divisions.IndustryName(code)}），请填写4位代码或者名称。"
+                $"“{text}”可能是{zeroPadded.Code}（{zeroPadded.Name}，表格软件会去掉开头的0），也可能是{code}（{divisions.IndustryName(code)}），请填写4位代码或名称。"
             );
         else if (divisions.Industries.Find(code) is not { } industry)
-            faults.Add("industry", $"没有“{typed}”这个行业，请填写GB/T 4754-2017的4位小类代码或者名称。");
+            faults.Add("industry", $"未找到行业“{typed}”，请填写GB/T 4754-2017的4位小类代码或名称。");
         else if (industry.Level != "小类")
-            notes.Add(new("industry", $"“{industry.Name}”是{industry.Level}，请在企业档案中补到4位小类。"));
+            notes.Add(new("industry", $"“{industry.Name}”是{industry.Level}，请在企业档案中补全到4位小类。"));
 
         return code;
     }

@@ -11,7 +11,7 @@ internal static class EnterpriseRules
     public static readonly Rule<Entry>[] All =
     [
         new(Refusals.Unfit, "名称是全称", "", it => it.Form.Name.Length == 1, "请填写企业全称。") { Field = "name" },
-        new(Refusals.Unfit, "有信用代码，或者注明没有", "", it =>
+        new(Refusals.Unfit, "有信用代码，或注明没有", "", it =>
             string.IsNullOrWhiteSpace(it.Form.CreditCode) && !it.Form.NoCreditCode && !it.CodeMayWait
                 ? "请填写统一社会信用代码；确无代码的单位请注明“无代码”。"
                 : null

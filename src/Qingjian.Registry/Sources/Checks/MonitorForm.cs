@@ -19,7 +19,7 @@ internal sealed record MonitorForm(
     string? Password,
     [FormField("协议版本")] ProtocolEdition Edition,
     [FormField("介质")] Medium Medium,
-    [FormField("系统编码（ST）", Hint = "与报文中的 ST 一致：废气 31，废水 32；编码表以外的也可以。")] string SystemType,
+    [FormField("系统编码（ST）", Hint = "与报文中的 ST 一致：废气 31，废水 32；编码表以外的编码也可使用。")] string SystemType,
     CrcMode CrcMode,
     bool AcceptWrongLength,
     bool AcceptWrongPassword,
@@ -27,7 +27,7 @@ internal sealed record MonitorForm(
     [FormField("分钟数据间隔（分钟）")] int MinInterval,
     bool DataTimeIsPeriodEnd,
     [FormField("状态", Hint = "停用或报废的设备仍会应答并留存报文，但不形成数据。")] MonitorState State,
-    [FormField("接替设备", Optional = true, Hint = "由它接着代表本设备的排放口；请先登记新设备。", Example = "无")] string? SuccessorId,
+    [FormField("接替设备", Optional = true, Hint = "由其接替代表本设备的排放口；请先登记新设备。", Example = "无")] string? SuccessorId,
     [FormField("生产厂家", MaxLength = 100, Optional = true)] string? Maker,
     [FormField("型号", MaxLength = 100, Optional = true)] string? Model,
     long Version,
@@ -45,7 +45,7 @@ internal static partial class MonitorCheck
         if (!Mn2017().IsMatch(mn))
             mn = CodeText.Normalise(form.Mn, out changed, keepHyphens: true);
         if (!string.IsNullOrWhiteSpace(form.Mn) && (!HeaderText().IsMatch(mn) || mn.Length > 32))
-            faults.Add("mn", $"MN“{form.Mn.Trim()}”应与报文中的写法一致：1到32位字母、数字或者符号，不含逗号、分号和&。");
+            faults.Add("mn", $"MN“{form.Mn.Trim()}”应与报文中的写法一致：1到32位字母、数字或符号，不含逗号、分号和&。");
         else if (mn.Length is not (0 or 24))
             notes.Add(new("mn", $"MN为{mn.Length}位；HJ 212-2017规定24位，旧设备可用，请与报文核对。"));
         if (changed && mn.Length > 0)
@@ -61,17 +61,17 @@ internal static partial class MonitorCheck
             else if (password.Length == 0)
                 notes.Add(new("password", "访问密码为空：只接受不带密码的报文，请与设备核对。"));
             else if (!HeaderText().IsMatch(password) || password.Length > 64)
-                faults.Add("password", "访问密码（PW）应与报文中的写法一致：最多64位字母、数字或者符号，不含逗号、分号和&。");
+                faults.Add("password", "访问密码（PW）应与报文中的写法一致：最多64位字母、数字或符号，不含逗号、分号和&。");
             else if (password == "123456")
                 notes.Add(new("password", "访问密码是出厂默认的123456，建议更换。"));
         }
         var system = CodeText.Normalise(form.SystemType, out _);
         if (!string.IsNullOrWhiteSpace(form.SystemType) && !SystemTypePattern().IsMatch(system))
-            faults.Add("systemType", "系统编码（ST）应与报文一致，为2位数字或者字母（也可以是3位数字），如废气31、废水32。");
+            faults.Add("systemType", "系统编码（ST）应与报文一致，为2位数字或字母（也可以是3位数字），如废气31、废水32。");
         if (form.MinInterval is < 1 or > 60 || 60 % Math.Max(1, form.MinInterval) != 0)
             faults.Add("minInterval", $"分钟数据间隔应能整除60分钟，现为{form.MinInterval}。");
         if (form.State == MonitorState.Active && form.SuccessorId is not null)
-            faults.Add("successorId", "在用的设备不能指定接替设备；请先停用或者报废。");
+            faults.Add("successorId", "在用的设备不能指定接替设备；请先停用或报废。");
         return FormFields.ReadRequest(form, faults) with { Mn = mn, Password = password, SystemType = system, Key = CheckKey(form.Key?.Trim(), faults) };
     }
 
@@ -84,7 +84,7 @@ internal static partial class MonitorCheck
             return key.ToUpperInvariant();
         if (key.Length == 16 && key.All(char.IsAsciiLetterOrDigit))
             return Convert.ToHexString(System.Text.Encoding.ASCII.GetBytes(key));
-        faults.Add("key", "加密密钥为128位：请填32位十六进制数，或16位字母、数字。");
+        faults.Add("key", "加密密钥为128位：请填写32位十六进制数，或16位字母、数字。");
         return null;
     }
 

@@ -20,9 +20,9 @@ internal sealed class PlaceCheck(Divisions divisions, Borders borders)
         else if (divisions.Find(code) is not { } division)
             faults.Add("division", DescribeUnclear(typed!, callerScope));
         else if (division.Level == "city" && allowsCity && code.StartsWith(callerScope, StringComparison.Ordinal))
-            notes.Add(new("division", $"只写到{division.Name}，请在企业档案中补到县（市、区），否则县级单位看不到。"));
+            notes.Add(new("division", $"仅填写到{division.Name}，请在企业档案中补全到县（市、区），否则县级单位无法查看。"));
         else if (division.Level == "province" || divisions.ListChildren(code).Any(d => d.Level == "county"))
-            faults.Add("division", $"{division.Name}不是县级或者乡镇级区划，请填写到县（市、区）。");
+            faults.Add("division", $"{division.Name}不是县级或乡镇级区划，请填写到县（市、区）。");
         else if (!code.StartsWith(callerScope, StringComparison.Ordinal))
             faults.Add("division", $"{divisions.NameOf(code)}不在您的管辖范围内。");
         return code;
@@ -30,7 +30,7 @@ internal sealed class PlaceCheck(Divisions divisions, Borders borders)
 
     private string DescribeUnclear(string typed, string scope) =>
         divisions.Read(typed, scope) is var read && read.Fitting.Count > 1
-            ? $"“{typed}”{read.Why}请写明是{string.Join('、', read.Fitting.Select(one => divisions.NameOf(one.Code)))}中的哪一个。"
+            ? $"“{typed}”{read.Why}请说明是{string.Join('、', read.Fitting.Select(one => divisions.NameOf(one.Code)))}中的哪一个。"
             : read.Why!;
 
     /// <summary>Converts a coordinate to CGCS2000 and checks it against the division's border. Null when none is given or it is invalid.</summary>
@@ -55,13 +55,13 @@ internal sealed class PlaceCheck(Divisions divisions, Borders borders)
             return null;
         if (longitude is not { } lon || latitude is not { } lat)
         {
-            faults.Add(longitude is null ? "longitude" : "latitude", "经度和纬度要一起填写。");
+            faults.Add(longitude is null ? "longitude" : "latitude", "经度和纬度须同时填写。");
             return null;
         }
         var at = ToCgcs2000(lon, lat, datum);
         if (!at.AreInChina)
         {
-            var swapped = new Coordinates(lat, lon).AreInChina ? "，经度和纬度好像填反了" : "";
+            var swapped = new Coordinates(lat, lon).AreInChina ? "，经度和纬度可能填反" : "";
             faults.Add("longitude", $"坐标（{FormatDegrees(lon)}，{FormatDegrees(lat)}）不在中国范围内{swapped}；请用十进制度填写。");
             return null;
         }
@@ -92,7 +92,7 @@ internal sealed class PlaceCheck(Divisions divisions, Borders borders)
                 notes.Add(new("longitude", "只载有市级边界：坐标在本市内，县级边界未核对。"));
                 break;
             case BorderVerdict.NotChecked:
-                notes.Add(new("longitude", "未核对：没有载入该地区的边界。"));
+                notes.Add(new("longitude", "未核对：未载入该地区的边界。"));
                 break;
             case BorderVerdict.Inside:
                 break;

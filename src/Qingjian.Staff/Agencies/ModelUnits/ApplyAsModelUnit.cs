@@ -40,7 +40,7 @@ internal static class ApplyAsModelUnit
                 FindReviewArea(unit).StartsWith(DivisionScope.Prefix(post), StringComparison.Ordinal)
             )
         )
-            return Refusal.Of("model-unit-no-reviewer", "上一级机关在本系统里没有可以评审的岗位，请先请安全管理员为其设置岗位。");
+            return Refusal.Of("model-unit-no-reviewer", "上一级机关在本系统中没有可评审的岗位，请先联系安全管理员为其设置岗位。");
         var review = new ModelUnitReview
         {
             Id = NewId.Make(),
@@ -75,7 +75,7 @@ internal static class ApplyAsModelUnit
     }
 
     private static Refusal RefuseDuplicate(OrganisationCard unit) =>
-        Refusal.Of("model-unit-twice", $"{unit.ShortName}已经申报或者已是示范单位，请在列表里查看。");
+        Refusal.Of("model-unit-twice", $"{unit.ShortName}已经申报或已是示范单位，请在列表中查看。");
 
     // The city reviews its counties and its own team; the province its cities' bureaus.
     private static string FindReviewArea(OrganisationCard unit) =>

@@ -59,7 +59,7 @@ internal sealed class ModelUnitReview : IStateful<ModelUnitState>
     /// <summary>Why the score is not enough for a model unit, or null.</summary>
     public Refusal? CheckScore() =>
         Lines.FirstOrDefault(line => line is { Item.Key: true, Points: 0 }) is { } failed
-            ? Refusal.Of("model-unit-key", $"关键项“{failed.Item.Name}”没有得分，不能认定。")
+            ? Refusal.Of("model-unit-key", $"关键项“{failed.Item.Name}”未得分，不能认定。")
         : Points < PassPoints ? Refusal.Of("model-unit-points", $"评审得分{Points}分，不到{PassPoints}分，不能认定。")
         : null;
 
@@ -107,12 +107,12 @@ internal sealed record ModelUnitMark(string Code, int Points, string? Note = nul
         foreach (var item in items)
         {
             if (marks.Where(each => each?.Code == item.Code).ToList() is not [var mark] || mark.Points < 0 || mark.Points > item.Worth)
-                return Refusal.OfField("model-unit-mark", item.Code, $"“{item.Name}”请给一个0到{item.Worth}的分数。");
+                return Refusal.OfField("model-unit-mark", item.Code, $"“{item.Name}”请填写0到{item.Worth}的分数。");
             var note = UserInput.Text(mark.Note);
             if (note.Length > MaxNoteLength)
                 return Refusal.OfField("model-unit-note", item.Code, $"“{item.Name}”的说明不超过{MaxNoteLength}个字。");
             if (needsReasons && mark.Points < item.Worth && note.Length == 0)
-                return Refusal.OfField("model-unit-note", item.Code, $"“{item.Name}”没有给满分，请写明扣分的理由。");
+                return Refusal.OfField("model-unit-note", item.Code, $"“{item.Name}”未给满分，请填写扣分的理由。");
             validMarks.Add(mark with { Note = note });
         }
         return validMarks;

@@ -15,7 +15,7 @@ internal sealed class ScoreModelUnit(UnitGauges gauges) : EntityAction<ModelUnit
         // The form prefills the figure as the reason for deducted points; it cannot justify more points than it suggests.
         foreach (var (line, mark) in entity.Lines.Zip(marks))
             if (readGauge(line.Item) is { } reading && mark.Points > reading.Suggested && (mark.Note is "" || mark.Note == reading.Words))
-                return Refusal.OfField("model-unit-note", mark.Code, $"“{line.Item.Name}”的得分高于按数据算出的建议分，请写明理由。");
+                return Refusal.OfField("model-unit-note", mark.Code, $"“{line.Item.Name}”的得分高于按数据算出的建议分，请填写理由。");
         entity.Lines = [.. entity.Lines.Zip(marks, (line, mark) => line with { Points = mark.Points, Note = mark.Note, Seen = readGauge(line.Item)?.Words })];
         (entity.Points, entity.ReviewerName, entity.ActedAt) = (marks.Sum(mark => mark.Points), work.Caller.Name, work.Now);
         work.AddHistory($"评审得分{entity.Points}分").AddEvidenceDetail(new { marks });

@@ -35,12 +35,12 @@ internal sealed class UnitGauges(StaffDb db, IPersonnel personnel, ListStaff sta
         Counted Count(UnitGauge gauge) =>
             gauge switch
             {
-                UnitGauge.Posts or UnitGauge.Presence when !allHaveFiles => new(0, 0, (_, _) => "", "有人员没有建档", listPath + "unfiled"),
+                UnitGauge.Posts or UnitGauge.Presence when !allHaveFiles => new(0, 0, (_, _) => "", "部分人员未建档", listPath + "unfiled"),
                 UnitGauge.Posts => new(
                     established.Count(row => quotas.ContainsKey(row.OrganisationId)),
                     quotas.Values.Sum(),
                     (part, all) => $"核定编制{all}名，在编{part}人",
-                    "没有登记编制",
+                    "未登记编制",
                     listPath + "established"
                 ),
                 UnitGauge.Presence => new(
@@ -70,7 +70,7 @@ internal sealed class UnitGauges(StaffDb db, IPersonnel personnel, ListStaff sta
                     row => row.MajorField,
                     row => row.MajorField is MajorField.Law or MajorField.Environment,
                     "专业",
-                    "为法律或者环境类"
+                    "为法律或环境类"
                 ),
                 _ => new(
                     lines.Sum(line => line.Need - line.Gap ?? 0),
@@ -90,7 +90,7 @@ internal sealed class UnitGauges(StaffDb db, IPersonnel personnel, ListStaff sta
                 rows.FindAll(meets).Count,
                 unknown == rows.Count ? 0 : rows.Count,
                 (part, all) => $"{all}人中{what}{how}{part}人{unknownText}",
-                $"没有登记{what}",
+                $"未登记{what}",
                 listPath + "onPost"
             );
         }

@@ -4,9 +4,9 @@ namespace Qingjian.Staff.Careers.Exemptions;
 internal static class ApplyForExemption
 {
     internal sealed record Request(
-        [FormField("被追责或者调查的事项", MaxLength = 500)] string Matter,
-        [FormField("履职情况", MaxLength = 2000, Hint = "何时做了什么，有哪些记录可以证明。")] string Diligence,
-        [FormField("相关任务或者案件编号", Optional = true)] string? Reference = null
+        [FormField("被追责或调查的事项", MaxLength = 500)] string Matter,
+        [FormField("履职情况", MaxLength = 2000, Hint = "履职的时间、内容和相关证明记录。")] string Diligence,
+        [FormField("相关任务或案件编号", Optional = true)] string? Reference = null
     );
 
     internal sealed record Applied(string Id);

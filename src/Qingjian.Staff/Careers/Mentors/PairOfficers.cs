@@ -22,18 +22,18 @@ internal static class PairOfficers
     )
     {
         if (await personnel.Find(request.MentorId, ct) is not { Certified: true, Left: false } mentor)
-            return Refusal.OfField("mentor-unfit", "mentorId", "师傅须是没有离岗、执法证有效的人员，请重新选择。");
+            return Refusal.OfField("mentor-unfit", "mentorId", "师傅须是未离岗、执法证有效的人员，请重新选择。");
         if ((await bars.ListUntrained(db.Today, [mentor.Id], ct)).Count > 0 && (await bars.FindBars(db.Today, [mentor.Id], ct)).Count > 0)
-            return Refusal.OfField("mentor-unfit", "mentorId", $"{mentor.Name}的执法证因岗位培训超期而失效，请先安排复训，或者另选师傅。");
+            return Refusal.OfField("mentor-unfit", "mentorId", $"{mentor.Name}的执法证因岗位培训超期而失效，请先安排复训，或另选师傅。");
         if (await personnel.Find(request.LearnerId, ct) is not { Left: false } learner || learner.Id == mentor.Id)
-            return Refusal.OfField("learner-unfit", "learnerId", "请选择师傅以外、没有离岗的人员。");
+            return Refusal.OfField("learner-unfit", "learnerId", "请选择师傅以外、未离岗的人员。");
         if (!learner.Division.StartsWith(DivisionScope.Prefix(mentor.Division), StringComparison.Ordinal))
-            return Refusal.OfField("mentor-unfit", "mentorId", "请从徒弟所在的机构或者上级机构选择师傅。");
+            return Refusal.OfField("mentor-unfit", "mentorId", "请从徒弟所在的机构或上级机构选择师傅。");
         if (request.Until <= db.Today)
-            return Refusal.OfField("mentoring-until", "until", "带教的最后一天须在今天以后。");
+            return Refusal.OfField("mentoring-until", "until", "带教截止日期须在今天以后。");
         var openMentorings = db.Mentorings.Where(m => m.LearnerId == learner.Id && (m.State == MentoringState.Running || m.State == MentoringState.Summed));
         if (await openMentorings.Select(m => m.Mentor).FirstOrDefaultAsync(ct) is { } currentMentor)
-            return Refusal.OfField("learner-paired", "learnerId", $"{learner.Name}正由{currentMentor}带教，请先考核或者解除那次结对。");
+            return Refusal.OfField("learner-paired", "learnerId", $"{learner.Name}正由{currentMentor}带教，请先考核或解除原结对。");
         var pair = new Mentoring
         {
             Id = NewId.Make(),

@@ -10,7 +10,7 @@ internal sealed class PassMentoring : EntityAction<Mentoring, PassMentoring.Requ
             entity.CheckNotInPair(work.Caller)
                 ?? (
                     entity.Goals.Count(goal => goal.ReachedOn is null) is > 0 and var open
-                        ? Refusal.Of("goals-open", $"还有{open}个目标没有达成，请延长带教或者解除结对。")
+                        ? Refusal.Of("goals-open", $"还有{open}个目标未达成，请延长带教或解除结对。")
                         : null
                 )
         );

@@ -12,7 +12,7 @@ internal sealed class ProlongMentoring : EntityAction<Mentoring, ProlongMentorin
     public override Task<Refusal?> Execute(Mentoring entity, Request request, UnitOfWork work)
     {
         if (request.Until <= work.Today || BeijingTime.EndOf(request.Until) < entity.DueAt)
-            return Task.FromResult<Refusal?>(Refusal.OfField("mentoring-until", "until", "请选择今天以后、不早于原定期限的一天。"));
+            return Task.FromResult<Refusal?>(Refusal.OfField("mentoring-until", "until", "请选择今天以后、不早于原定期限的日期。"));
         entity.DueAt = BeijingTime.EndOf(request.Until);
         work.AddHistory($"延长带教至{BeijingTime.InChinese(request.Until)}");
         return Task.FromResult<Refusal?>(null);

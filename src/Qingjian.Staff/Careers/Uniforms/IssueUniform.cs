@@ -16,7 +16,7 @@ internal static class IssueUniform
     public static async Task<Refusal?> Handle([Validated] Request request, StaffDb db, IPersonnel personnel, UniformLaw law, CancellationToken ct)
     {
         if (await personnel.Find(request.PersonId, ct) is not { Left: false } person)
-            return Refusal.OfField("uniform-person", "personId", "请选择管辖范围内没有离岗的人员。");
+            return Refusal.OfField("uniform-person", "personId", "请选择管辖范围内未离岗的人员。");
         var earlierIssues = (await db.UniformIssues.AsNoTracking().Where(each => each.PersonId == person.Id).ToListAsync(ct)).ToLookup(each => each.Garment);
         if (!ChooseGarments(request, law.On(request.IssuedOn), earlierIssues).Try(out var garments, out var why))
             return why;
@@ -67,13 +67,13 @@ internal static class IssueUniform
         if (string.IsNullOrEmpty(request.Garment))
             return zoneGarments.FindAll(IsDue) is { Count: > 0 } due
                 ? due
-                : Refusal.OfField("uniform-none-due", "garment", "这一天没有未配发或者到期的品种。提前换发的，请选择品种并写明理由。");
+                : Refusal.OfField("uniform-none-due", "garment", "该日没有未配发或到期的品种。如提前换发，请选择品种并写明理由。");
         if (zoneGarments.Find(garment => garment.Code == request.Garment) is not { } chosen)
-            return Refusal.OfField("uniform-garment", "garment", $"{request.Zone.InChinese()}不配发这个品种，请核对气候区和品种。");
+            return Refusal.OfField("uniform-garment", "garment", $"{request.Zone.InChinese()}不配发该品种，请核对气候区和品种。");
         if (earlierIssues[chosen.Code].Any(each => each.IssuedOn >= request.IssuedOn))
-            return Refusal.OfField("uniform-day", "issuedOn", $"{chosen.Name}在这一天或者之后已有配发记录，请按先后登记。");
+            return Refusal.OfField("uniform-day", "issuedOn", $"{chosen.Name}在该日或之后已有配发记录，请按先后登记。");
         if (!IsDue(chosen) && UserInput.Text(request.Reason).Length == 0)
-            return Refusal.OfField("uniform-early", "reason", $"{chosen.Name}的使用年限未满，提前换发请写明理由。");
+            return Refusal.OfField("uniform-early", "reason", $"{chosen.Name}的使用年限未满，提前换发请填写理由。");
         return new List<Garment> { chosen };
 
         bool IsDue(Garment garment) => earlierIssues[garment.Code].MaxBy(each => each.IssuedOn) is not { } last || last.DueOn <= request.IssuedOn;

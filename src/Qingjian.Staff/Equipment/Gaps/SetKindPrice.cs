@@ -18,7 +18,7 @@ internal sealed class KindPrice
 internal static class SetKindPrice
 {
     internal sealed record Request(
-        [FormField("参考单价（元）", Optional = true, Hint = "用于您管辖范围内的各单位。留空则用上级的参考单价，再没有就用本市的购置均价。")]
+        [FormField("参考单价（元）", Optional = true, Hint = "用于您管辖范围内的各单位。留空则用上级的参考单价，上级未设定时使用本市的购置均价。")]
             Money? Price = null
     );
 

@@ -18,7 +18,7 @@ internal static class SetPremises
 
     internal sealed record Request(
         [FormField("适用本标准", Optional = true, Hint = "标准针对执法机构；不承担执法的单位不计入缺口。")] bool Applies,
-        [FormField("办公室间数", Optional = true, Hint = "不知道的留空，按间数配备的装备显示为未知。")] decimal? Offices = null
+        [FormField("办公室间数", Optional = true, Hint = "不详可留空，按间数配备的装备显示为未知。")] decimal? Offices = null
     );
 
     public static async Task<Refusal?> Handle(string id, Request request, StaffDb db, Holders holders, LiveSignals live, CancellationToken ct)

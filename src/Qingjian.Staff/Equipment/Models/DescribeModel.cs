@@ -18,13 +18,13 @@ internal static class DescribeModel
         if (await ReadModel.Find(db, id, ct) is not { } model)
             return Refusal.NotFound;
         if (!model.CanBeEditedBy(db.Caller))
-            return Refusal.Of("model-of-others", "这个型号的资料由其他单位维护，请联系该单位或者上级修改。");
+            return Refusal.Of("model-of-others", "该型号的资料由其他单位维护，请联系该单位或上级修改。");
         if (FormFields.Validate(request) is { } fault)
             return fault;
         if (!(await guideFiles.ResolveFiles(request.VideoIds, model.Videos, "videoIds", ct)).Try(out var videos, out var why))
             return why;
         if (videos.Find(file => !file.Type.StartsWith("video/", StringComparison.Ordinal)) is { } nonVideo)
-            return Refusal.OfField("model-video", "videoIds", $"“{nonVideo.Name}”不是视频，请放到说明书里。");
+            return Refusal.OfField("model-video", "videoIds", $"“{nonVideo.Name}”不是视频，请放到说明书中。");
         if (!(await guideFiles.ResolveFiles(request.ManualIds, model.Manuals, "manualIds", ct)).Try(out var manuals, out why))
             return why;
         db.ExpectVersion(model, request.Version);

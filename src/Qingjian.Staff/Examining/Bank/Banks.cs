@@ -27,7 +27,7 @@ internal sealed class Banks(StaffDb db, Candidacy candidacy)
             ? Refusal.OfField(
                 "exam-bank-short",
                 "parts",
-                $"试卷要{shortPart.Count}道{shortPart.Kind.InChinese()}，题库里只有{stock.GetValueOrDefault(shortPart.Kind)}道。请先补充题库。"
+                $"试卷需{shortPart.Count}道{shortPart.Kind.InChinese()}，题库中只有{stock.GetValueOrDefault(shortPart.Kind)}道。请先补充题库。"
             )
             : null;
     }

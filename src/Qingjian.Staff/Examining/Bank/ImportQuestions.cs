@@ -48,14 +48,14 @@ internal sealed class ImportQuestions(StaffDb db, Banks banks, LiveSignals live)
         [
             new(
                 Subject,
-                "已开设课程的名称。不填的与上一行相同，所以只写在第一行就可以。",
+                "已开设课程的名称。不填时与上一行相同，可仅在第一行填写。",
                 Example: (await ListOfferedCourses(ct)).FirstOrDefault()?.Title ?? "",
                 Width: 24
             )
             {
                 Also = ["课程名称", "所属课程", "科目", "题库"],
             },
-            new(Kind, "不填时按工作表的名称或者答案判断。", Choices: [.. Enum.GetValues<ExamQuestionKind>().Select(each => each.InChinese())], Width: 12)
+            new(Kind, "不填时按工作表的名称或答案判断。", Choices: [.. Enum.GetValues<ExamQuestionKind>().Select(each => each.InChinese())], Width: 12)
             {
                 Also = ["题目类型", "试题类型", "类型"],
             },
@@ -64,12 +64,12 @@ internal sealed class ImportQuestions(StaffDb db, Banks banks, LiveSignals live)
                 (letter, at) =>
                     new TemplateColumn($"选项{letter}", "判断题和案例分析题不填。") { Also = [letter, $"{letter}选项", $"选项{at + 1}", $"答案{letter}"] }
             ),
-            new(AllOptions, "选项写在一格里的填这一列，例如：A.三日 B.五日 C.七日。", Width: 24) { Also = ["选项", "备选项", "备选答案", "选项内容"] },
-            new(Solution, "选择题写字母（如A、ABD）、序号或者选项的文字；判断题写对或错；案例分析题写参考答案。", Required: true, Example: "A")
+            new(AllOptions, "选项在同一单元格中时填写该列，例如：A.三日 B.五日 C.七日。", Width: 24) { Also = ["选项", "备选项", "备选答案", "选项内容"] },
+            new(Solution, "选择题写字母（如A、ABD）、序号或选项的文字；判断题写对或错；案例分析题写参考答案。", Required: true, Example: "A")
             {
                 Also = ["正确答案", "参考答案", "标准答案"],
             },
-            new(Explanation, "考试结束后给考生看。", Width: 40) { Also = ["答案解析", "试题解析", "依据"] },
+            new(Explanation, "考试结束后向考生显示。", Width: 40) { Also = ["答案解析", "试题解析", "依据"] },
         ];
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
@@ -97,9 +97,9 @@ internal sealed class ImportQuestions(StaffDb db, Banks banks, LiveSignals live)
                         question.Kind == ExamQuestionKind.Judgement ? question.Options[question.Solution[0] - 'A'] : question.Solution
                     );
                 if (storedKeys.Contains(question.GetDuplicateKey()))
-                    cells.MarkKnown(Stem, "题库里已经有这道题。");
+                    cells.MarkKnown(Stem, "题库中已经有该题。");
                 else if (cells.IsGood && !keysInSheet.Add(question.GetDuplicateKey()))
-                    cells.AddFault(Stem, "本表前面已经有这道题。");
+                    cells.AddFault(Stem, "本表前面已经有该题。");
             }
             return ValueTask.FromResult(cells.ToCheckedRow(Titles, () =>
                 {
@@ -159,9 +159,9 @@ internal sealed class ImportQuestions(StaffDb db, Banks banks, LiveSignals live)
             : WrittenAnswers.ReadTruth(solution) is not null ? ExamQuestionKind.Judgement
             : null;
         if (kind is { } found)
-            cells.ReportStored(Kind, found.InChinese(), "按工作表的名称或者答案判断。");
+            cells.ReportStored(Kind, found.InChinese(), "按工作表的名称或答案判断。");
         else
-            cells.AddFault(Kind, "请写明题型：单选题、多选题、判断题或案例分析题。");
+            cells.AddFault(Kind, "请填写题型：单选题、多选题、判断题或案例分析题。");
         return kind;
     }
 }

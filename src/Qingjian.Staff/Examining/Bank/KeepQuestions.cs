@@ -58,7 +58,7 @@ internal static class KeepQuestions
         var stock = (await banks.CountByKind(question.CourseId, ct))[question.Kind];
         var openExams = await db.Exams.AsNoTracking().Where(exam => exam.CourseId == question.CourseId && exam.State == ExamState.Open).ToListAsync(ct);
         if (openExams.Find(exam => exam.Parts.Any(part => part.Kind == question.Kind && part.Count >= stock)) is { } affectedExam)
-            return Refusal.Of("exam-question-needed", $"删除后，“{affectedExam.Title}”就抽不够{question.Kind.InChinese()}了。请先补充一道，或者等考试结束。");
+            return Refusal.Of("exam-question-needed", $"删除后，“{affectedExam.Title}”的{question.Kind.InChinese()}将不足。请先补充题目，或待考试结束。");
         db.Remove(question);
         await db.Commit(new AuditRecord($"{Type}.remove", Type, id, $"删除{question.Kind.InChinese()}"), ct);
         live.Raise(Topic);
@@ -75,7 +75,7 @@ internal static class KeepQuestions
             .Where(q => q.CourseId == question.CourseId && q.Kind == question.Kind && q.Id != question.Id)
             .ToListAsync(ct);
         return others.Select(other => other.GetDuplicateKey()).Contains(question.GetDuplicateKey())
-            ? Refusal.OfField("exam-question-twice", "stem", "题库里已经有这道题。")
+            ? Refusal.OfField("exam-question-twice", "stem", "题库中已经有该题。")
             : null;
     }
 }

@@ -40,7 +40,7 @@ internal static class QuestionForm
         var word = WrittenAnswers.ListMeanings(solution, offered) is [[var letter and ('A' or 'B')]] ? offered[letter - 'A'] : solution;
         if (WrittenAnswers.ReadTruth(word) is { } truth)
             return truth ? "A" : "B";
-        faults.Add("solution", $"判断题的答案“{solution}”认不出，请写对或错。");
+        faults.Add("solution", $"判断题的答案“{solution}”无法识别，请填写对或错。");
         return "";
     }
 
@@ -50,15 +50,15 @@ internal static class QuestionForm
         if (options.Count is < 2 or > MaxOptions)
             faults.Add("options", $"选择题应有2到{MaxOptions}个选项，现有{options.Count}个。");
         else if (options.IndexOf("") is >= 0 and var gap)
-            faults.Add("options", $"选项{WrittenAnswers.LetterOf(gap)}是空的，请补上，或者把后面的选项前移。");
+            faults.Add("options", $"选项{WrittenAnswers.LetterOf(gap)}为空，请补充，或将后面的选项前移。");
         else if (options.Distinct().Count() < options.Count)
             faults.Add("options", "有两个选项的内容相同，请改正。");
         else if (letters is null)
-            faults.Add("solution", $"答案“{solution}”认不出，请写选项的字母，例如A或ABD。");
+            faults.Add("solution", $"答案“{solution}”无法识别，请填写选项的字母，例如A或ABD。");
         else if (letters[^1] - 'A' >= options.Count)
-            faults.Add("solution", $"答案里有{letters[^1]}，但这道题只有{options.Count}个选项。");
+            faults.Add("solution", $"答案中有{letters[^1]}，但该题只有{options.Count}个选项。");
         else if (kind == ExamQuestionKind.SingleChoice && letters.Length > 1)
-            faults.Add("solution", $"单选题只能有一个答案，现为{letters}；请改正答案，或者改为多选题。");
+            faults.Add("solution", $"单选题只能有一个答案，现为{letters}；请改正答案，或改为多选题。");
         return letters ?? "";
     }
 

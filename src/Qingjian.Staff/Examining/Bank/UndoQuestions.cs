@@ -29,11 +29,11 @@ internal sealed class UndoQuestions(StaffDb db, Banks banks) : UndoRule
             var drawnIds = await LoadDrawnIds(course, ct);
             foreach (var (record, question) in ofCourse.Select(each => (each, each.As<ExamQuestion>())))
                 if (!managedCourseIds.Contains(course))
-                    record.KeepBecause("您现在不能管理这门课程的题库，请其他人员撤销。");
+                    record.KeepBecause("您当前无权管理该课程的题库，请其他人员撤销。");
                 else if (drawnIds.Contains(question.Id))
-                    record.KeepBecause("已经有试卷抽到这道题；题目有误的请在题库里修改或者删除。");
+                    record.KeepBecause("已经有试卷抽到该题；如题目有误，请在题库中修改或删除。");
                 else if (openExams.Find(exam => exam.Parts.Any(part => part.Kind == question.Kind && part.Count >= stock[question.Kind])) is { } affectedExam)
-                    record.KeepBecause($"删除后，“{affectedExam.Title}”就抽不够题了。请先补充题目，或者等考试结束，再撤销一次。", $"/exams/{affectedExam.Id}");
+                    record.KeepBecause($"删除后，“{affectedExam.Title}”的题目将不足。请先补充题目，或待考试结束后再撤销。", $"/exams/{affectedExam.Id}");
                 else
                     stock[question.Kind]--;
         }

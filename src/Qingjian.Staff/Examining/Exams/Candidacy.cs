@@ -21,9 +21,9 @@ internal sealed class Candidacy(StaffDb db)
     {
         var (caller, person) = (db.Caller, db.Caller.PersonId);
         if (exam.SetById == person || Centre.IsRunBy(exam.Division, caller))
-            return Refusal.Of("exam-knows-bank", "您可以查看这次考试的题库，所以不能参加；请参加上级组织的考试。");
+            return Refusal.Of("exam-knows-bank", "您可以查看本次考试的题库，因此不能参加；请参加上级组织的考试。");
         if (!Centre.Serves(exam.Division, caller))
-            return Refusal.Of("exam-area", "这次考试只面向组织单位辖区内的人员。");
+            return Refusal.Of("exam-area", "本次考试只面向组织单位辖区内的人员。");
         if (
             exam.SessionId is { } session
             && !await db.Enrolments.AnyAsync(each => each.SessionId == session && each.PersonId == person && each.Present == true, ct)
@@ -32,7 +32,7 @@ internal sealed class Candidacy(StaffDb db)
         return
             exam.FirstId != exam.Id
             && await Sittings.AnyAsync(s => s.State == SittingState.Passed && db.Exams.Any(e => e.Id == s.ExamId && e.FirstId == exam.FirstId), ct)
-            ? Refusal.Of("exam-passed", "您已经合格，不用补考。")
+            ? Refusal.Of("exam-passed", "您已经合格，无需补考。")
             : null;
     }
 

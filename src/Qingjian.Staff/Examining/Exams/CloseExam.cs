@@ -7,7 +7,7 @@ internal sealed class CloseExam(StaffDb db) : EntityAction<Exam, ReasonRequest>
 {
     public static async Task<Refusal?> CheckNobodyWriting(Exam exam, StaffDb db, CancellationToken ct) =>
         await db.Sittings.CountAsync(s => s.ExamId == exam.Id && s.State == SittingState.Writing, ct) is > 0 and var writing
-            ? Refusal.Of("exam-writing", $"还有{writing}人正在答题，请等他们交卷或者时间用完。")
+            ? Refusal.Of("exam-writing", $"还有{writing}人正在答题，请等待其交卷或考试时间结束。")
             : null;
 
     public override Task<Refusal?> Guard(Exam entity, UnitOfWork work) => CheckNobodyWriting(entity, db, work.Cancellation);

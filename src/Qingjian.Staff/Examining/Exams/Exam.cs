@@ -58,6 +58,6 @@ internal sealed class Exam : IStateful<ExamState>, IShared
 
     public static Refusal? CheckTimes(DateTimeOffset opensAt, DateTimeOffset closesAt, int minutes, DateTimeOffset now) =>
         (closesAt - (opensAt > now ? opensAt : now)).TotalMinutes < minutes - 1 || closesAt <= now || closesAt <= opensAt
-            ? Refusal.OfField("exam-time", "closesAt", $"从开考（已经过了的从现在）到截止，应留足答题用的{minutes}分钟。")
+            ? Refusal.OfField("exam-time", "closesAt", $"从开考（已开考的从当前时间）到截止，应留足答题用的{minutes}分钟。")
             : null;
 }

@@ -32,7 +32,7 @@ internal static class SetExam
             request.SessionId is { } session
             && !await db.TrainingSessions.AnyAsync(s => s.Id == session && s.CourseId == course.Id && s.State != TrainingSessionState.Cancelled, ct)
         )
-            return Refusal.Of("exam-session", "这个培训班已经取消，或者上的不是这门课程。");
+            return Refusal.Of("exam-session", "该培训班已经取消，或未讲授该课程。");
         List<ExamPart> parts = [.. request.Parts.Where(part => part is { Count: not 0 }).OrderBy(part => part.Kind)];
         if (
             (

@@ -11,9 +11,9 @@ internal sealed class SetMakeUp(StaffDb db, Banks banks) : EntityAction<Exam, Se
     public override Task<bool> IsOffered(Exam entity, UnitOfWork work) => Task.FromResult(entity.MakeUpId is null);
 
     public override async Task<Refusal?> Guard(Exam entity, UnitOfWork work) =>
-        entity.MakeUpId is not null ? Refusal.Of("exam-made-up", "已经安排过补考；还要再考的，请在那次补考结束后安排。")
+        entity.MakeUpId is not null ? Refusal.Of("exam-made-up", "已经安排过补考；如需再次补考，请在该次补考结束后安排。")
         : await db.Sittings.CountAsync(s => s.ExamId == entity.Id && s.State == SittingState.Marking, work.Cancellation) is > 0 and var waiting
-            ? Refusal.Of("exam-unmarked", $"还有{waiting}份答卷没有阅完，请先阅卷。")
+            ? Refusal.Of("exam-unmarked", $"还有{waiting}份答卷未批阅完毕，请先阅卷。")
         : null;
 
     public override async Task<Refusal?> Execute(Exam entity, Request request, UnitOfWork work)

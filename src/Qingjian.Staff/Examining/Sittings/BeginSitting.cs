@@ -9,8 +9,8 @@ internal static class BeginSitting
     internal sealed record Begun(string Id);
 
     public static Refusal? CheckOpen(Exam exam, DateTimeOffset now) =>
-        exam.State == ExamState.Closed || now >= exam.ClosesAt ? Refusal.Of("exam-over", "这次考试已经截止，请留意补考安排。")
-        : now < exam.OpensAt ? Refusal.Of("exam-early", $"{PaperWords.Of(exam.OpensAt)}开考，请到时再来。")
+        exam.State == ExamState.Closed || now >= exam.ClosesAt ? Refusal.Of("exam-over", "本次考试已经截止，请留意补考安排。")
+        : now < exam.OpensAt ? Refusal.Of("exam-early", $"{PaperWords.Of(exam.OpensAt)}开考，请届时参加。")
         : null;
 
     public static async Task<Outcome<Begun>> Handle(string id, StaffDb db, Candidacy candidacy, Units units, Workflow<Sitting> workflow, CancellationToken ct)
@@ -25,7 +25,7 @@ internal static class BeginSitting
             return why;
         var questions = await DrawQuestions(exam, db, ct);
         if (questions.Count < exam.Parts.Sum(part => part.Count))
-            return Refusal.Of("exam-bank-short", "题库里的题不够组卷，请联系组织考试的单位补充。");
+            return Refusal.Of("exam-bank-short", "题库中的题目不足，无法组卷，请联系组织考试的单位补充。");
         var sitting = new Sitting
         {
             Id = NewId.Make(),

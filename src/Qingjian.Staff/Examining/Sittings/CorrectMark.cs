@@ -5,9 +5,9 @@ internal sealed class CorrectMark(Grading grading, Markers markers) : EntityActi
 {
     internal sealed record Request(
         long Version,
-        [FormField("第几题")] int Question,
+        [FormField("题号")] int Question,
         [FormField("应得的分数", Hint = "以0.5分为单位。")] double Points,
-        [FormField("更正的理由", MaxLength = 300, Hint = "考生看得到。由合格改为不合格的，证书随即作废，资格随即撤销。")] string Reason
+        [FormField("更正的理由", MaxLength = 300, Hint = "考生可见。由合格改为不合格的，证书随即作废，资格随即撤销。")] string Reason
     ) : IRequest, IHasReason;
 
     public override Task<Refusal?> Guard(Sitting entity, UnitOfWork work) => markers.Guard(entity, work);
@@ -16,9 +16,9 @@ internal sealed class CorrectMark(Grading grading, Markers markers) : EntityActi
     {
         var (place, oldScore) = (request.Question - 1, entity.Score);
         if (entity.Questions.ElementAtOrDefault(place) is not { } question)
-            return Refusal.OfField("sitting-question", "question", $"这份答卷共{entity.Length}题，请核对题号。");
+            return Refusal.OfField("sitting-question", "question", $"该答卷共{entity.Length}题，请核对题号。");
         if (!question.IsValidScore(request.Points) || request.Points == question.Earned)
-            return Refusal.OfField("sitting-corrected", "points", $"这一题满分{question.Points}分，现为{question.Earned}分，请填写另一个分数，以0.5分为单位。");
+            return Refusal.OfField("sitting-corrected", "points", $"该题满分{question.Points}分，现为{question.Earned}分，请填写另一个分数，以0.5分为单位。");
         var corrected = question with
         {
             Earned = request.Points,

@@ -16,7 +16,7 @@ internal sealed class MarkSitting(Grading grading, Markers markers) : EntityActi
         {
             var mark = request.Marks.FirstOrDefault(each => each?.Place == place);
             if (mark is null || !question.IsValidScore(mark.Points))
-                return Refusal.OfField("sitting-points", $"points{place}", $"请给第{place + 1}题打分：0到{question.Points}分，以0.5分为单位。");
+                return Refusal.OfField("sitting-points", $"points{place}", $"请为第{place + 1}题评分：0到{question.Points}分，以0.5分为单位。");
             if (mark.Comment?.Length > 500)
                 return Refusal.OfField("sitting-comment", $"comment{place}", $"第{place + 1}题的评语不超过500个字。");
             questions[place] = question with { Earned = mark.Points, Comment = UserInput.Text(mark.Comment) };

@@ -25,7 +25,7 @@ internal static class SaveAnswer
         if (await writer.Save(answer, db.Caller.PersonId, db.Now))
             return null;
         return await candidacy.Sittings.AnyAsync(s => s.Id == id && s.Length > place, ct)
-            ? Refusal.Of("sitting-over", "已经交卷或者时间已到，这道题的改动没有保存；此前保存的作答都有效。")
+            ? Refusal.Of("sitting-over", "已经交卷或时间已到，该题的改动未保存；此前保存的作答均有效。")
             : Refusal.NotFound;
     }
 }

@@ -12,8 +12,8 @@ internal sealed class CorrectOpinion(StaffDb db, IEnumerable<IAdvisable> matters
         foreach (var kind in matters)
             if (await kind.IsArchived(entity.MatterId, ct))
                 return Refusal.Of("invitation-archived", "案卷已经归档，不能再增加材料。意见以专家签名的原件为准。");
-        correction.NoteConsequence("专家意见书", "另出一份更正的；原来的和专家签名的原件留在案卷里");
-        correction.NoteUnchanged("引用这份意见的报告和决定", "不改写；结论有出入的，请交承办人复核");
+        correction.NoteConsequence("专家意见书", "另行出具更正意见；原意见和专家签名的原件留在案卷中");
+        correction.NoteUnchanged("引用该意见的报告和决定", "不改写；如结论有出入，请交承办人复核");
         if (correction.IsPreview)
             return null;
         var papers = db.Set<Paper>().Where(paper => paper.OwnerId == entity.Id && paper.CorrectsId == null);

@@ -65,7 +65,7 @@ internal sealed class ExpertInvitation : IStateful<InvitationState>, IShared, IH
     public Refusal? CheckIsInviter(Caller caller) =>
         caller.Is(InviterId) || (caller.May(Permission.DispatchTasks) && Division.StartsWith(caller.Division, StringComparison.Ordinal))
             ? null
-            : Refusal.OfCaller("invitation-inviter", "这一步由邀请人或者执法负责人办理。");
+            : Refusal.OfCaller("invitation-inviter", "该步骤由邀请人或执法负责人办理。");
 
     public Refusal? CheckMayAnswer(Caller caller) =>
         PersonId is null ? CheckIsInviter(caller)

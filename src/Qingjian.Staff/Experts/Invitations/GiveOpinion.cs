@@ -20,7 +20,7 @@ internal sealed class GiveOpinion(GuideFiles guideFiles, IEnumerable<IAdvisable>
             return refusal;
         foreach (var kind in matters)
             if (await kind.IsArchived(entity.MatterId, work.Cancellation))
-                return Refusal.Of("invitation-archived", "案卷已经归档，不能再增加材料。请邀请人撤回这次邀请。");
+                return Refusal.Of("invitation-archived", "案卷已经归档，不能再增加材料。请邀请人撤回本次邀请。");
         return null;
     }
 

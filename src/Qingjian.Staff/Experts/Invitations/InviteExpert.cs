@@ -9,7 +9,7 @@ internal sealed class InviteExpert(StaffDb db, IEnumerable<IAdvisable> matters, 
     internal sealed record Request(
         string MatterId,
         [FormField("专家")] string ExpertId,
-        [FormField("咨询的问题", MaxLength = 2000, Hint = "专家看得到案由、这里的问题和材料；邀请不会让他多看到案卷。")] string Question,
+        [FormField("咨询的问题", MaxLength = 2000, Hint = "专家可查看案由、此处的问题和材料；邀请不会扩大其查阅案卷的权限。")] string Question,
         [FormField("希望答复的日期", DaysAhead = 365, Code = "invitation-until")] DateOnly Until,
         [FormField("给专家的材料", Optional = true)] IReadOnlyList<string>? FileIds = null
     );
@@ -32,7 +32,7 @@ internal sealed class InviteExpert(StaffDb db, IEnumerable<IAdvisable> matters, 
         var caller = db.Caller;
         var isLeadOrReviewer = caller.May(Permission.DispatchTasks) || caller.May(Permission.DecideCases) || caller.May(Permission.LegalReview);
         return !matter.Division.StartsWith(caller.Division, StringComparison.Ordinal) || !(isLeadOrReviewer || caller.IsAmong(matter.Handlers))
-                ? Refusal.Of("invitation-who", "专家由承办人、法制审核人员或者负责人邀请。")
+                ? Refusal.Of("invitation-who", "专家由承办人、法制审核人员或负责人邀请。")
             : matter.Open ? null
             : Refusal.Of("invitation-ended", "该事项已经办结，不能再邀请专家。");
     }
@@ -81,9 +81,9 @@ internal sealed class InviteExpert(StaffDb db, IEnumerable<IAdvisable> matters, 
         expert.PersonId is not { } person ? null
         : colleague is null ? Refusal.OfField("invitation-left", "expertId", $"{expert.Name}已不在本市任职，请另选专家，并请负责人更新专家库。")
         : db.Caller.Is(person) || matter.Handlers.Contains(person)
-            ? Refusal.OfField("invitation-handler", "expertId", $"{expert.Name}参与办理该事项，不能再以专家身份出意见，请另选专家。")
-        : matter.Interested.Contains(person) ? Refusal.OfField("invitation-interest", "expertId", $"{expert.Name}申报过与这家企业有利害关系，请另选专家。")
-        : await db.IsSealedFrom(matter.Id, person, ct) ? Refusal.OfField("invitation-sealed", "expertId", $"这是保密案件，请先把{expert.Name}加入专案组。")
+            ? Refusal.OfField("invitation-handler", "expertId", $"{expert.Name}参与办理该事项，不能再以专家身份出具意见，请另选专家。")
+        : matter.Interested.Contains(person) ? Refusal.OfField("invitation-interest", "expertId", $"{expert.Name}申报过与该企业有利害关系，请另选专家。")
+        : await db.IsSealedFrom(matter.Id, person, ct) ? Refusal.OfField("invitation-sealed", "expertId", $"这是保密案件，请先将{expert.Name}加入专案组。")
         : null;
 
     // Also matches by person, because a colleague may be in the pools of several areas.
@@ -96,7 +96,7 @@ internal sealed class InviteExpert(StaffDb db, IEnumerable<IAdvisable> matters, 
         return earlierStates.Contains(InvitationState.Recused)
                 ? Refusal.OfField("invitation-recused", "expertId", $"{expert.Name}已就该事项申明回避，请另选专家。")
             : earlierStates.Exists(state => state is InvitationState.Invited or InvitationState.Accepted)
-                ? Refusal.OfField("invitation-open", "expertId", $"对{expert.Name}的上一次邀请还没有结束，请等其答复，或者先撤回。")
+                ? Refusal.OfField("invitation-open", "expertId", $"对{expert.Name}的上一次邀请尚未结束，请等待其答复，或先撤回。")
             : null;
     }
 }

@@ -40,17 +40,17 @@ internal static class BookBase
         if (await db.Set<TrainingBase>().FirstOrDefaultAsync(each => each.Id == request.BaseId, ct) is not { } site)
             return Refusal.NotFound;
         if (!site.CanBeBookedBy(db.Caller))
-            return Refusal.Of("booking-base", "这个基地已经停用，或者只接待其辖区内的单位，请另选基地。");
+            return Refusal.Of("booking-base", "该基地已经停用，或只接待其辖区内的单位，请另选基地。");
         var noon = BeijingTime.StartOf(request.Day) + BaseBooking.HalfDay;
         var starts = request.Part == BookedPart.Afternoon ? noon : noon - BaseBooking.HalfDay;
         var ends = request.Part == BookedPart.Morning ? noon : noon + BaseBooking.HalfDay;
         if (ends <= db.Now)
-            return Refusal.OfField("booking-past", "part", "今天上午已经过去，请另选时段。");
+            return Refusal.OfField("booking-past", "part", "今天上午的时段已过，请另选时段。");
         var overlapping = await BaseBooking.QueryActive(db, starts).Where(each => each.BaseId == site.Id && each.StartsAt < ends).ToListAsync(ct);
         if (overlapping.Exists(each => each.Division == db.Caller.DivisionCode && each.Unit == unit))
-            return Refusal.OfField("booking-twice", "part", "本单位已经预约了这个时段；要改人数，请先取消原来的预约。");
+            return Refusal.OfField("booking-twice", "part", "本单位已经预约了该时段；如需修改人数，请先取消原来的预约。");
         if (site.Seats - BaseBooking.CountPeakSeats(overlapping, starts) is var freeSeats && freeSeats < request.People)
-            return Refusal.OfField("booking-full", "people", $"这个时段还剩{Math.Max(0, freeSeats)}个名额，请减少人数，或者另选时段。");
+            return Refusal.OfField("booking-full", "people", $"该时段剩余{Math.Max(0, freeSeats)}个名额，请减少人数，或另选时段。");
         var booking = new BaseBooking
         {
             Id = NewId.Make(),

@@ -10,7 +10,7 @@ internal static class OpenBase
         [FormField("名称", MaxLength = 60)] string Name,
         [FormField("地址", MaxLength = 100)] string Address,
         [FormField("容量（人）", Hint = "同一个半天最多接待的人数。")] int Seats,
-        [FormField("可以练什么", Optional = true, MaxLength = 500)] string? About = null
+        [FormField("实训项目", Optional = true, MaxLength = 500)] string? About = null
     );
 
     internal sealed record Opened(string Id);
@@ -21,7 +21,7 @@ internal static class OpenBase
             return fault;
         var name = UserInput.Line(request.Name);
         if (await db.Set<TrainingBase>().AnyAsync(each => each.Name == name, ct))
-            return Refusal.OfField("base-known", "name", "已经有同名的基地，请打开它修改，或者换一个名称。");
+            return Refusal.OfField("base-known", "name", "已经有同名的基地，请打开后修改，或更换名称。");
         var site = new TrainingBase
         {
             Id = NewId.Make(),

@@ -10,7 +10,7 @@ internal sealed class AnswerSpot : EntityAction<SceneRun, AnswerSpot.Request>
     public override Task<Refusal?> Execute(SceneRun entity, Request request, UnitOfWork work)
     {
         if (entity.Spots.ElementAtOrDefault(request.Place) is not { Found: true } played || request.Option < 0 || request.Option >= played.Spot.Options.Count)
-            return Task.FromResult<Refusal?>(Refusal.Of("run-answer", "没有这道题或者这个选项，请刷新后再答。"));
+            return Task.FromResult<Refusal?>(Refusal.Of("run-answer", "未找到该题或该选项，请刷新后重新作答。"));
         entity.ReplaceSpot(request.Place, played with { Given = request.Option });
         return Task.FromResult<Refusal?>(null);
     }

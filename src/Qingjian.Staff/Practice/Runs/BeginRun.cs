@@ -25,7 +25,7 @@ internal static class BeginRun
             return Refusal.NotFound;
         var booking = await QueryCurrentBookings(db).FirstOrDefaultAsync(each => each.Id == request.BookingId, ct);
         if (booking is null && !string.IsNullOrEmpty(request.BookingId))
-            return Refusal.Of("run-booking", "现在不在这个预约的时段内，请刷新后重新选择地点。");
+            return Refusal.Of("run-booking", "现在不在该预约的时段内，请刷新后重新选择地点。");
         var earlierRuns = ShowRun.QueryOwnRuns(db).Where(each => each.SceneId == scene.Id);
         var lastRun = await earlierRuns.OrderByDescending(each => each.Attempt).FirstOrDefaultAsync(ct);
         if (lastRun is { State: SceneRunState.Playing })

@@ -11,9 +11,7 @@ internal sealed class PointAtFault : EntityAction<SceneRun, PointAtFault.Request
         Task.FromResult(
             entity.CheckMayPlay(work)
                 ?? (
-                    entity.Misses.Count < SceneRun.MaxMisses
-                        ? null
-                        : Refusal.Of("run-misses", "点错的机会已经用完。请答完已有的题目，结束后可以看到问题在哪里。")
+                    entity.Misses.Count < SceneRun.MaxMisses ? null : Refusal.Of("run-misses", "点选错误次数已达上限。请答完已有的题目，结束后可查看问题位置。")
                 )
         );
 

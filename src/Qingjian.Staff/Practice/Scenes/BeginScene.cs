@@ -7,9 +7,9 @@ internal static class BeginScene
 {
     internal sealed record Request(
         [FormField("名称", MaxLength = 40, Example = "例如：砖瓦厂")] string Title,
-        [FormField("情景", MaxLength = 500, Hint = "告诉学员到了什么地方、为什么来；不要透露问题在哪里。")] string Brief,
+        [FormField("情景", MaxLength = 500, Hint = "向学员说明场景地点和检查事由；请勿透露问题位置。")] string Brief,
         [FormField("限时（分钟）")] int Minutes,
-        [FormField("照片", Hint = "全景或者流程图，最多8张。辖区内的执法人员都能看到，请先遮去人脸和企业名称。")] IReadOnlyList<string> FileIds
+        [FormField("照片", Hint = "全景或流程图，最多8张。辖区内的执法人员均可查看，请先遮去人脸和企业名称。")] IReadOnlyList<string> FileIds
     );
 
     internal sealed record Begun(string Id);

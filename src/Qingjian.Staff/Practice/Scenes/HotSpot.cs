@@ -56,7 +56,7 @@ internal sealed record HotSpot(
         : Question.Length is 0 or > 200 ? "请填写问题，不超过200个字"
         : Options.Count is < 2 or > 6 || Options.Any(option => option.Length is 0 or > 100) ? "请填写2到6个选项，每个不超过100个字"
         : Options.Distinct().Count() < Options.Count ? "有两个选项相同，请改正"
-        : Solution < 0 || Solution >= Options.Count ? "请选出正确的选项"
+        : Solution < 0 || Solution >= Options.Count ? "请选择出正确的选项"
         : Explanation.Length > 500 ? "解析不超过500个字"
         : null;
 }

@@ -20,7 +20,7 @@ internal sealed class PlaceSpots : EntityAction<Scene, PlaceSpots.Request>
     private static Refusal? ValidateScene(Scene scene)
     {
         if (scene.Pictures.Count == 0 || scene.Spots.Count > MaxSpots)
-            return Refusal.Of("scene-size", $"场景至少要留一张照片，热点不超过{MaxSpots}个。");
+            return Refusal.Of("scene-size", $"场景至少须保留一张照片，热点不超过{MaxSpots}个。");
         foreach (var (place, spot) in scene.Spots.Index())
             if (spot.CheckPlayable(scene.Pictures) is { } lack)
                 return Refusal.OfField("scene-spot", $"spot{place}", $"第{place + 1}个热点：{lack}。");

@@ -12,7 +12,7 @@ internal sealed class ScenePictures(GuideFiles guideFiles, FileStore store, Mark
         if (!(await guideFiles.ResolveFiles(fileIds, [], "fileIds", ct)).Try(out var uploads, out var why))
             return why;
         if (scene.Pictures.Count + uploads.Count > MaxPictures)
-            return Refusal.OfField("scene-pictures", "fileIds", $"一个场景最多{MaxPictures}张照片，请去掉一些。");
+            return Refusal.OfField("scene-pictures", "fileIds", $"一个场景最多{MaxPictures}张照片，请移除部分照片。");
         var originals = await store.Find(uploads.ConvertAll(file => file.Id), ct);
         foreach (var file in uploads)
         {

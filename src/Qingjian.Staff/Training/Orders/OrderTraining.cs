@@ -35,7 +35,7 @@ internal static class OrderTraining
                 ct
             )
         )
-            return Refusal.OfField("training-ordered", "courseId", "本单位已经点过这门课，正在等待安排。要改人数，请先撤回原来的点单。");
+            return Refusal.OfField("training-ordered", "courseId", "本单位已点单该课程，正在等待安排。如需修改人数，请先撤回原来的点单。");
         var order = new TrainingOrder
         {
             Id = NewId.Make(),

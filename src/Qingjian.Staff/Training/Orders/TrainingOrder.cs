@@ -46,7 +46,7 @@ internal sealed class TrainingOrder : IStateful<TrainingOrderState>
     [FormField("希望的方式")]
     public TrainingManner Manner { get; init; }
 
-    [FormField("希望在哪天之前")]
+    [FormField("期望完成日期")]
     public DateOnly WishedBy { get; init; }
 
     [FormField("具体需求", MaxLength = 500, Optional = true)]

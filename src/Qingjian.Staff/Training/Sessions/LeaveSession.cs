@@ -4,7 +4,7 @@ namespace Qingjian.Staff.Training.Sessions;
 internal sealed class LeaveSession(StaffDb db) : EntityAction<TrainingSession, EmptyRequest>
 {
     public override async Task<Refusal?> Guard(TrainingSession entity, UnitOfWork work) =>
-        await Enrolment.FindOwn(db, entity.Id, work.Cancellation) is null ? Refusal.OfCaller("training-not-enrolled", "您没有报名这个班。") : null;
+        await Enrolment.FindOwn(db, entity.Id, work.Cancellation) is null ? Refusal.OfCaller("training-not-enrolled", "您未报名该班。") : null;
 
     public override async Task<Refusal?> Execute(TrainingSession entity, EmptyRequest request, UnitOfWork work)
     {

@@ -32,13 +32,13 @@ internal static class PlanSession
         if (course is null || !Centre.IsRunBy(course.Division, db.Caller))
             return Refusal.OfField("training-course", "courseId", "请选择本单位正在开设的课程；停开的课程须先恢复开设。");
         if (request.EndsAt <= request.StartsAt || request.EndsAt <= db.Now)
-            return Refusal.OfField("training-time", "endsAt", "结束时间应晚于开始时间，也晚于现在。");
+            return Refusal.OfField("training-time", "endsAt", "结束时间应晚于开始时间，也晚于当前时间。");
         List<string> ids = [.. (request.OrderIds ?? []).Distinct()];
         var orders = await db.TrainingOrders.Where(o => ids.Contains(o.Id) && o.CourseId == course.Id).ToListAsync(ct);
         if (orders.Count != ids.Count)
             return Refusal.Of("training-orders", "一个培训班只能安排同一门课程的点单，请刷新后重新勾选。");
         if (orders.Sum(o => o.People) is var orderedSeats && request.Seats < orderedSeats)
-            return Refusal.OfField("training-seats", "seats", $"所选点单共{orderedSeats}人，请增加名额，或者少选几份点单。");
+            return Refusal.OfField("training-seats", "seats", $"所选点单共{orderedSeats}人，请增加名额，或少选几份点单。");
         var session = new TrainingSession
         {
             Id = NewId.Make(),

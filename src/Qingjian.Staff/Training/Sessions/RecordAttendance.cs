@@ -5,7 +5,7 @@ namespace Qingjian.Staff.Training.Sessions;
 /// <summary>登记出勤: records that the session was held and fulfils its orders. Running the action again corrects who attended.</summary>
 internal sealed class RecordAttendance(StaffDb db) : EntityAction<TrainingSession, RecordAttendance.Request>
 {
-    internal sealed record Request(long Version, [FormField("到场的学员", Optional = true, Hint = "去掉没有来的人。")] IReadOnlyList<string> PresentIds)
+    internal sealed record Request(long Version, [FormField("到场的学员", Optional = true, Hint = "请取消勾选未到场的人员。")] IReadOnlyList<string> PresentIds)
         : IRequest;
 
     public override Task<Refusal?> Guard(TrainingSession entity, UnitOfWork work) =>
@@ -19,7 +19,7 @@ internal sealed class RecordAttendance(StaffDb db) : EntityAction<TrainingSessio
     {
         var (roll, present) = (await db.Enrolments.Where(each => each.SessionId == entity.Id).ToListAsync(work.Cancellation), request.PresentIds.ToHashSet());
         if (present.Count == 0 || !present.IsSubsetOf(roll.Select(each => each.PersonId)))
-            return Refusal.OfField("training-present", "presentIds", "请在已报名的学员中勾选到场的人；没有人到场的，请取消培训班。");
+            return Refusal.OfField("training-present", "presentIds", "请在已报名的学员中勾选到场的人；如没有人到场，请取消培训班。");
         foreach (var each in roll)
             each.Present = present.Contains(each.PersonId);
         // Ignores the area filter, because a trainer from a county also fulfils the orders of other counties.

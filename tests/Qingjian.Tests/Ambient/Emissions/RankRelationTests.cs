@@ -16,8 +16,8 @@ public sealed class RankRelationTests
     public void What_two_series_owe_to_a_third_is_taken_out()
     {
         var (plain, partial) = (RankRelation.Of("", [.. Points.Select(point => point[..2])]), RankRelation.Of("", Points));
-        (plain.Coefficient, plain.Say).ShouldBe((0.95, "它高的时候，浓度往往也高"));
-        (partial.Coefficient, partial.Say).ShouldBe((0.03, "看不出关系，也不能说明没有关系"));
+        (plain.Coefficient, plain.Say).ShouldBe((0.95, "该项数值较高时，浓度通常也较高"));
+        (partial.Coefficient, partial.Say).ShouldBe((0.03, "未发现明显关系，但不能排除"));
     }
 
     [Fact]

@@ -224,7 +224,7 @@ public abstract partial class LaboratoryTests(HostFixture host)
         (await host.ManualValues(siteId)).ShouldBe(["w21003 12"]);
         var foreign = await head.Thing(sample);
         (foreign.Text("results"), foreign.Text("doubts")).ShouldBe(("pH 7.2 无量纲；总汞 0.10 μg/L；氨氮 12.0 mg/L", "超过保存期"));
-        (await head.Read(sample)).Lines("steps", "reason")[0].ShouldStartWith("pH只列入报告，没有计入点位：超过了保存期，仅供参考。总汞只列入报告");
+        (await head.Read(sample)).Lines("steps", "reason")[0].ShouldStartWith("pH只列入报告，未计入点位：超过了保存期，仅供参考。总汞只列入报告");
 
         var bottle = await host.Bottle("610702");
         var ofBottle = new

@@ -205,7 +205,7 @@ public abstract class AmbientQualityTests(HostFixture host)
         tracked.GetProperty("air").EnumerateArray().ShouldHaveSingleItem().GetProperty("fineParticles").Text("standing").ShouldBe("tooFew");
         // (0.2 × 12 − 0.35 − 0.15 − 0.25) ÷ 9.
         var track = tracked.GetProperty("water")[0].GetProperty("level");
-        (track.Text("standing"), track.Text("say")).ShouldBe(("behind", "水质至今Ⅳ类，目标Ⅲ类；最紧的是总磷，其余9个月平均不得高于0.183mg/L。"));
+        (track.Text("standing"), track.Text("say")).ShouldBe(("behind", "水质至今Ⅳ类，目标Ⅲ类；压力最大的是总磷，其余9个月平均不得高于0.183mg/L。"));
         (await county.GetStringAsync("/api/quality-targets/export?format=csv")).ShouldContain("商州区,W1,水质类别,Ⅲ类,Ⅳ类,落后预警,");
 
         static Task<HttpResponseMessage> Set(HttpClient who, string area, int version, int fineParticles) =>
@@ -257,7 +257,7 @@ public abstract class AmbientQualityTests(HostFixture host)
         (await engineer.GetStringAsync("/api/emissions/export?pairing=dust&format=csv")).ShouldContain("企业排放量（吨）,演示水泥,,,4.65,4.65");
         // Two series that merely both rise prove nothing.
         var relation = found.GetProperty("byDay")[0];
-        (Number(relation, "coefficient"), relation.Text("say")).ShouldBe((1m, "看不出关系，也不能说明没有关系"));
+        (Number(relation, "coefficient"), relation.Text("say")).ShouldBe((1m, "未发现明显关系，但不能排除"));
         var industry = found.Each("industries", "key").ShouldHaveSingleItem();
         Number((await engineer.Read($"/api/emissions?pairing=dust&industry={industry}")).GetProperty("months")[2], "tonnes").ShouldBe(4.65m);
         Number((await engineer.Read("/api/emissions?pairing=dust&industry=00")).GetProperty("months")[2], "tonnes").ShouldBeNull();

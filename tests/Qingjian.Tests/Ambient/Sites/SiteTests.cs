@@ -373,7 +373,7 @@ public abstract class SiteTests(HostFixture host)
         var gas = await Board("greenhouse");
         (gas.GetProperty("grade").ValueKind, Word(gas, "says")).ShouldBe((JsonValueKind.Null, "二氧化碳平均422.5 ppm"));
         await Register(engineer, "E-none", "hydrocarbons", division: "611024");
-        Word(await Board("hydrocarbons"), "says").ShouldBe("这段时间没有数据");
+        Word(await Board("hydrocarbons"), "says").ShouldBe("该时段没有数据");
 
         async Task Measured(string kind, string? zone, string period, string[] rows) =>
             await Send(engineer, await Register(engineer, $"E-{kind}", kind, zone, division: "611024"), period, rows).Done();

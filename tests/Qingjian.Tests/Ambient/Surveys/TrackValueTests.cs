@@ -17,7 +17,7 @@ public sealed class TrackValueTests
         track.Rows.Select(row => row.Values[0]).ShouldBe([12, 2000, 2000, 2000, 1500, null, null, null, 0, null]);
         track.Notes.ShouldBe([
             "TVOC有3个值超出量程，按至少2000μg/m³计，实际值更高。",
-            "TVOC有2个值读不出，如第7行的“校准”，按未测计。",
+            "TVOC有2个值无法识别，如第7行的“校准”，按未测计。",
             "有1个值低于检出限，按0计。",
             "有1个值是-999之类的无效标记，按未测计。",
         ]);

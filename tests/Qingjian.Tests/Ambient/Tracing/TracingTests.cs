@@ -66,9 +66,9 @@ public abstract class TracingTests(HostFixture host)
         var suspects = All(report, "suspects");
         suspects[0].GetProperty("outfall").GetProperty("lagHours").GetInt32().ShouldBe(1);
         suspects[0].Each("reasons", "words").ShouldContain("相距3.6公里，按风速1.0米/秒约1小时到达");
-        suspects[3].Each("reasons", "words").ShouldContain("排放的二氧化硫没有明显升高：当时50 mg/m³，平时50");
+        suspects[3].Each("reasons", "words").ShouldContain("排放的二氧化硫无明显升高：当时50 mg/m³，平时50");
         var innocent = All(report, "cleared").ShouldHaveSingleItem();
-        (innocent.Text("name"), innocent.Each("reasons", "words")[0]).ShouldBe(("下风厂", "处在下风向，风把它的排放吹离站点"));
+        (innocent.Text("name"), innocent.Each("reasons", "words")[0]).ShouldBe(("下风厂", "处在下风向，其排放向远离站点的方向扩散"));
 
         // A county learns that there is somebody beyond its border, and no more.
         using var county = await host.As(Role.EnforcementLead, "611002");
@@ -158,7 +158,7 @@ public abstract class TracingTests(HostFixture host)
         Ranks(report).ShouldBe([("上游厂", 77, "strong"), ("迟到厂", 39, "weak")]);
         var suspects = All(report, "suspects");
         (suspects[0].Text("where"), suspects[0].GetProperty("outfall").GetProperty("lagHours").GetInt32()).ShouldBe(("上游9公里", 5));
-        suspects[1].Each("reasons", "words").ShouldContain("氨氮在站点升高之后才升高，时间对不上");
+        suspects[1].Each("reasons", "words").ShouldContain("氨氮在站点升高之后才升高，时间不一致");
         report.Each("cleared", "name").ShouldBe(["下游厂"]);
         report.GetProperty("rise").Text("extent").ShouldBe("uncompared");
     }

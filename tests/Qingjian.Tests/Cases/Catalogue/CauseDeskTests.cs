@@ -167,7 +167,7 @@ public abstract class CauseDeskTests(HostFixture host)
 
         await Begin(story.Legal, new { code = "V003", from = 0 }).Done();
         await Enact(story, "V003");
-        (await Listed(story.Officer, "V003")).Text("edition").ShouldBe("随附版本");
+        (await Listed(story.Officer, "V003")).Text("edition").ShouldBe("系统内置版本");
         (await Page(story.Officer, "V003", "?number=1")).ToJsonString().ShouldContain("1234567");
 
         var text = await System.IO.File.ReadAllTextAsync(Path.Combine(HostFixture.Repository, "law/causes/noise/2015-01-01.json"));

@@ -91,14 +91,14 @@ public sealed class CauseFormTests
         Faults(Own(Provincial)).ShouldBeEmpty();
         (CauseBasis Basis, string Says)[] slips =
         [
-            (Provincial with { Penalty = "省条例" }, "读不出“省条例”"),
+            (Provincial with { Penalty = "省条例" }, "无法识别条款“省条例”"),
             (Provincial with { From = null }, "请填写施行日期"),
             (Provincial with { Until = new(2023, 1, 1) }, "最后一日不能早于施行日期"),
             (Provincial with { Area = "440000" }, "适用区域"),
             (Provincial with { Regime = "code" }, "施行日期不能更早"),
             (Provincial with { Regime = "other" }, "法规的种类"),
             (Provincial with { Until = new(2025, 1, 1), Successor = "V999" }, "不在案由库中"),
-            (Provincial with { Tiers = [] }, "至少要有一个档次"),
+            (Provincial with { Tiers = [] }, "至少须有一个档次"),
             (Provincial with { Tiers = [new()] }, "第一档：请填写罚款幅度"),
             (
                 Provincial with
@@ -124,10 +124,10 @@ public sealed class CauseFormTests
                         },
                     ],
                 },
-                "按什么计算"
+                "计算基数"
             ),
             (Provincial with { Tiers = [new() { Further = [new(["拘留"], Ordered.May)] }] }, "从列出的种类中选择"),
-            (Provincial with { Tiers = [Provincial.Tiers[0], Provincial.Tiers[0]] }, "第二档：有几个档次的"),
+            (Provincial with { Tiers = [Provincial.Tiers[0], Provincial.Tiers[0]] }, "第二档：如有多个档次"),
         ];
         foreach (var (basis, says) in slips)
             Faults(Own(basis)).ShouldContain(says);

@@ -270,10 +270,10 @@ public sealed class CollectionTests(SqliteHost host) : IClassFixture<SqliteHost>
             "按缴款人和金额",
             "是同一张票据",
             "多出 0.01 元",
-            "都不相符",
+            "均不相符",
             "确系代缴",
             "没有文号为",
-            "收到决定书之后",
+            "收到决定书之日",
             "冲正",
         ];
         foreach (var (row, words) in rows.Zip(said))

@@ -65,7 +65,7 @@ public sealed class ProvinceSheetTests(SqliteHost host, ITestOutputHelper output
         (await story.Officer.PostAsJsonAsync($"{Route}/sheets", Asked(Invented))).StatusCode.ShouldBe(HttpStatusCode.Forbidden);
         var seen = await Import(lawyer, Asked(Invented, preview: true));
         seen.Select(line => line["fate"].Word()).ShouldBe(["matched", "unread", "unmatched"]);
-        seen[1]["said"]![0].Word().ShouldStartWith("第16行：罚款“5万元以上9万”读不出");
+        seen[1]["said"]![0].Word().ShouldStartWith("第16行：罚款“5万元以上9万”无法识别");
         (await lawyer.Get($"{Route}?q=演环规"))["total"].Amount().ShouldBe(0);
 
         var lines = await Import(lawyer, Asked(Invented));
@@ -166,10 +166,10 @@ public sealed class ProvinceSheetTests(SqliteHost host, ITestOutputHelper output
     }
 
     [Theory]
-    [InlineData("||阻挠|1/2", "||阻挠|0.5", "第9行：权重“0.5”读不出")]
-    [InlineData("||河道|30%", "|||30%", "第7行：没有写明")]
-    [InlineData("总和×100 万", "总和×100万×地区系数", "公式读不懂")]
-    [InlineData("第八十三条第二项", "有关规定", "没有读到条款")]
+    [InlineData("||阻挠|1/2", "||阻挠|0.5", "第9行：权重“0.5”无法识别")]
+    [InlineData("||河道|30%", "|||30%", "第7行：未写明")]
+    [InlineData("总和×100 万", "总和×100万×地区系数", "公式无法识别")]
+    [InlineData("第八十三条第二项", "有关规定", "未读取到条款")]
     [InlineData("||20%", "||", "裁量起点")]
     public void What_cannot_be_read_is_named_by_its_row_and_stops_no_other_sheet(string right, string wrong, string said)
     {

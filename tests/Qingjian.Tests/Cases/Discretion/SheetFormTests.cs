@@ -57,12 +57,12 @@ public sealed class SheetFormTests
     }
 
     [Theory]
-    [InlineData("处5万元以上20万元以下罚款", "处二三万元罚款", "读不出数额")]
+    [InlineData("处5万元以上20万元以下罚款", "处二三万元罚款", "无法识别数额")]
     [InlineData("处5万元以上20万元以下罚款", "处5万元罚款，情节严重的处20万元罚款", "两个罚款数额")]
     [InlineData("处5万元以上20万元以下罚款", "处5万元以上20万元以下罚款，每超过一日增加一万元", "逐项累加")]
     [InlineData("处5万元以上20万元以下罚款", "", "有情节而没有罚款")]
     [InlineData("处5万元以上20万元以下罚款", "警告", "都没有罚款")]
-    [InlineData("（2017年修订）第二十三条第二款", "有关规定", "没有读到条款")]
+    [InlineData("（2017年修订）第二十三条第二款", "有关规定", "未读取到条款")]
     public void An_item_that_cannot_be_read_is_named_with_its_cause_and_stops_no_other(string right, string wrong, string said)
     {
         var read = Read(Register.Replace(right, wrong, StringComparison.Ordinal));
@@ -140,8 +140,8 @@ public sealed class SheetFormTests
     [InlineData("罚款金额＝法定下限＋（法定上限－法定下限）×（各因素等级的平均值－1）÷4。", "LOW+(HIGH-LOW)*(mean(F1,F2,F3)-1)/4")]
     [InlineData("X=N+(M-N)×A/15，其中N为法定处罚下限，M为法定处罚上限，A为裁量等级之和。", "LOW+(HIGH-LOW)*(F1+F2+F3)/15")]
     [InlineData("罚款金额＝最高罚款数额×等级之和÷15×地区系数。", "“地区系数”读不懂")]
-    [InlineData("罚款金额＝上限×（首要因素＋平均（其他））÷10。", "没有注明哪一项")]
-    [InlineData("罚款金额＝上限×第一项÷5。", "每一个因素")]
+    [InlineData("罚款金额＝上限×（首要因素＋平均（其他））÷10。", "未注明首要因素")]
+    [InlineData("罚款金额＝上限×第一项÷5。", "全部因素")]
     public void The_formula_of_a_note_is_read_where_every_word_of_it_is_known(string note, string read)
     {
         var sheet = Read(Grades + note).Single();

@@ -60,7 +60,7 @@ public sealed class WeighingPartTests
     [InlineData("向下取整到百元", "取整到百元", "不在选项中")]
     [InlineData("133400", "133429", "按此表算得")]
     [InlineData("偶尔,1,是", "偶尔,1,", "不允许")]
-    [InlineData("F3=不涉及,133400", "F3=1,124000", "没有这种情形的测试向量")]
+    [InlineData("F3=不涉及,133400", "F3=1,124000", "缺少该情形的测试向量")]
     public void A_fault_in_rounding_or_in_what_may_not_apply_is_named(string good, string bad, string said)
     {
         Read(Encoding.UTF8.GetBytes(PrintedCalculationTests.Rounded.Replace(good, bad, StringComparison.Ordinal))).Try(out _, out var why).ShouldBeFalse();
@@ -84,7 +84,7 @@ public sealed class WeighingPartTests
     [InlineData("3,,31", "3,,0", "大于上一档")]
     [InlineData("故意,5", "故意,五", "不是数字")]
     [InlineData("故意,5", "故意,-5", "罚款反而减少")]
-    [InlineData("F2,主观过错", ",主观过错", "是另一个因素的")]
+    [InlineData("F2,主观过错", ",主观过错", "另一因素")]
     [InlineData("F1=2；", "F1=3；", "没有档次3")]
     [InlineData("0,100000,F1=2；F2=2,80000", "", "2至200个测试向量")]
     [InlineData("＋F2）", "＋F3）", "不是因素编号")]

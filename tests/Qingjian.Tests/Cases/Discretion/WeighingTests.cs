@@ -121,7 +121,7 @@ public sealed partial class WeighingTests(SqliteHost host) : IClassFixture<Sqlit
         await story.Basis();
         await story.RefusedBy(story.Officer, "assess", Choose("F1", "2"), "factor-contradicted", "超标0.76倍");
         await story.RefusedBy(story.Officer, "assess", Choose("F1", "5"), "factor-contradicted", "应选“超标50%以上不足100%”");
-        await story.RefusedBy(story.Officer, "assess", Choose("F5", "2"), "factor-contradicted", "选出证据");
+        await story.RefusedBy(story.Officer, "assess", Choose("F5", "2"), "factor-contradicted", "选择证据");
         string[] proof = [(await story.Read(story.Officer))["evidence"]![0]!["evidence"]!["id"].Word()];
         await story.Refused(story.Officer, "assess", Choose("F1", "5", proof), "factor-contradicted");
         await story.Refused(story.Officer, "assess", Choose("F5", "2", proof), "factor-unproven");

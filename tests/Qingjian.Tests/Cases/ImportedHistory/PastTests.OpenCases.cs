@@ -162,10 +162,10 @@ public abstract partial class PastTests
         );
         string[] expected =
         [
-            "行2 当事人：“没登记的厂”没有登记为污染源",
+            "行2 当事人：“没登记的厂”未登记为污染源",
             "行3 承办人：人员名录中没有在岗的“查无此人”",
             "行4 告知书送达日期：请填写",
-            "行4 陈述申辩：请写明",
+            "行4 陈述申辩：请填写",
             "行5 决定日期：当前环节是“调查取证”",
         ];
         expected.Where(start => !faults.Exists(fault => fault.StartsWith(start, StringComparison.Ordinal))).ShouldBeEmpty(string.Join('\n', faults));

@@ -38,7 +38,7 @@ public abstract partial class PastTests
             chosen = "万元",
         };
         batch = await past.Lead.PostAsJsonAsync($"/api/imports/batches/{batch.Id()}/settle", new { answers = new[] { answer } }).Done();
-        Lists.Faults(batch).ShouldHaveSingleItem().ShouldContain("这里是40000元，处罚内容写的却是30000元");
+        Lists.Faults(batch).ShouldHaveSingleItem().ShouldContain("此处为40000元，但处罚内容中为30000元");
         await past.Lead.TakeIn(batch);
         (await past.Lead.ReadImportedFines(past.Firm)).ShouldBe([600_000, 5000, 800_000, 25_000, 20_000]);
 

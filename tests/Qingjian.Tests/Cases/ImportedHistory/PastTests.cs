@@ -87,7 +87,7 @@ public abstract partial class PastTests(HostFixture host)
 
         var third = await past.Import("old-decisions", Table(100_000));
         (await Fines()).ShouldBe([100_000, 50_000]);
-        (await past.Lead.Get($"{first}/undo"))["keptRows"]!["named"]![0]!["why"].Word().ShouldContain("请先撤销后来的那次导入");
+        (await past.Lead.Get($"{first}/undo"))["keptRows"]!["named"]![0]!["why"].Word().ShouldContain("请先撤销后续的导入");
         (await past.Lead.PostAsJsonAsync($"{third}/undo", new { reason = "表不对" }).Done()).GetProperty("restored").GetInt32().ShouldBe(1);
         (await Fines()).ShouldBe([10_000, 50_000]);
 
@@ -122,7 +122,7 @@ public abstract partial class PastTests(HostFixture host)
             """;
         var batch = await past.Check("old-decisions", table);
         Lists.Faults(batch).ShouldHaveSingleItem().ShouldContain("请查对原件");
-        batch.GetRawText().ShouldContain("没有登记为污染源");
+        batch.GetRawText().ShouldContain("未登记为污染源");
         (await past.Lead.TakeIn(batch)).GetProperty("rows")[0].GetRawText().ShouldContain("倾倒废物");
 
         await host.InScope(async all =>

@@ -141,7 +141,7 @@ public sealed partial class MeasureTests
         await story.ReviewAndNotify();
         (await story.Leader.Step("urged", seizure.Id)).ShouldBeNull();
         story.Day(10, 14);
-        (await story.Leader.Step("urged", seizure.Id)).ShouldBe("即将期满，延长或者解除", "its 25th day");
+        (await story.Leader.Step("urged", seizure.Id)).ShouldBe("即将期满，延长或解除", "its 25th day");
         await seizure.Act(story.Leader, "extend", Complex);
         (await story.Words("DOC32")).ShouldContain("延长三十日，至2026年11月18日止");
         await seizure.Refused(story.Leader, "extend", Complex, "extended-once", "行政强制法第二十五条");

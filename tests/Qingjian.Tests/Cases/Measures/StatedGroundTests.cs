@@ -94,7 +94,7 @@ public sealed class StatedGroundTests(SqliteHost host) : IClassFixture<SqliteHos
         await seizure.Refused(story.Leader, "extend", new { reason = "承办人休假" }, "field-unfit", "情况复杂之处");
         story.Day(10, 12);
         await seizure.Act(story.Leader, "extend", Complex);
-        (await story.Words("DOC32")).ShouldContain("因情况复杂，涉及的人员、财物或者区域较多，仍须调查取证：尚需查明排放去向。");
+        (await story.Words("DOC32")).ShouldContain("因情况复杂，涉及的人员、财物或区域较多，仍须调查取证：尚需查明排放去向。");
         await seizure.Serve();
         await story.Fined();
 
@@ -111,7 +111,7 @@ public sealed class StatedGroundTests(SqliteHost host) : IClassFixture<SqliteHos
 
         await story.Refused(story.Leader, "revoke-filing", new { reason = "为优化营商环境" }, "field-unfit", "不符合的立案条件");
         var lapsed = new { failed = "timeBarred", reason = "行为终了已逾二年" };
-        await story.Refused(story.Leader, "revoke-filing", lapsed, "ground-contradicted", "没有超过追责期限");
+        await story.Refused(story.Leader, "revoke-filing", lapsed, "ground-contradicted", "未超过追责期限");
 
         await story.Rewrite(it => (it.ActFrom, it.ActTo) = (new(2019, 3, 1), new(2019, 3, 1)));
         await story.Act(story.Leader, "revoke-filing", lapsed);

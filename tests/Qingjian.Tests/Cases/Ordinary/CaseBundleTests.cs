@@ -51,7 +51,7 @@ public abstract class CaseBundleTests(HostFixture host)
         report.Items.ShouldAllBe(item => item.State == ItemState.Whole);
         report.Description.Items.ShouldContain(item => item.Kind == "文书" && item.Facts.Any(fact => fact.Label == "制作人"));
         var faults = (await host.Services.GetRequiredService<CheckIntegrity>().Run(default)).Faults;
-        faults.ShouldContain(fault => fault.What == "封存的笔录的摘要不在存证日志里");
+        faults.ShouldContain(fault => fault.What == "封存的笔录的校验值不在存证日志中");
         faults.ShouldAllBe(fault => fault.Place.StartsWith("matters_"));
         using var archive = new ZipArchive(new MemoryStream(zip));
         archive.Entries.ShouldContain(e => e.FullName.EndsWith(".docx", StringComparison.Ordinal), "a paper as issued");

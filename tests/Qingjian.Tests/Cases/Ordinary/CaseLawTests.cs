@@ -96,7 +96,7 @@ public sealed class CaseLawTests
     {
         const string pasted = "§2.3 裁量标准\n处罚依据\n《水污染防治法》第八十三条\n违法行为 裁量要素 违法程度 裁量权重\n超标 倍数 1倍以下 5%";
         using var content = new MemoryStream(Encoding.UTF8.GetBytes(pasted));
-        ImportSheets.CheckPastedCells(pasted, ImportSheets.Read(content)).ShouldNotBeNull().Message.ShouldContain("没有单元格");
+        ImportSheets.CheckPastedCells(pasted, ImportSheets.Read(content)).ShouldNotBeNull().Message.ShouldContain("不含单元格");
     }
 
     [Theory]

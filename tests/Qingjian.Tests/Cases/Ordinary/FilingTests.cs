@@ -125,7 +125,7 @@ public sealed class FilingOnSqlite(SqliteHost host) : IClassFixture<SqliteHost>
         var outlook = await Propose(story, Asked("collect"), "case-preview").Done();
         outlook.Text("title").ShouldBe($"{Firm}涉嫌无许可证收集、贮存危险废物案");
         outlook.Each("beforeReport", "what").ShouldContain("废物的属性");
-        outlook.Each("beforeReport", "what").ShouldContain("违法所得有多少");
+        outlook.Each("beforeReport", "what").ShouldContain("违法所得数额");
         outlook.Each("beforeNotice", "what").ShouldBe(["当事人的住所", "赵雨的证件号码和住址"]);
         outlook.Each("has", "name").ShouldContain("现场检查笔录");
         (await Propose(story, new { causeCode = "" }, "case-preview").Done()).GetProperty("title").ValueKind.ShouldBe(JsonValueKind.Null);

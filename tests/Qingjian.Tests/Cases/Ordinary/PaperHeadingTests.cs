@@ -275,7 +275,7 @@ public abstract class PaperHeadingTests(HostFixture host)
         await story.Refused(story.Officer, "submit-report", report, "exceedance-unproven");
 
         await Review(passed: true);
-        (await story.Try(story.Officer, "submit-report", report).Refused()).Problem.Text("title").ShouldStartWith("“违法主体”“监测数据有效”还没有证据");
+        (await story.Try(story.Officer, "submit-report", report).Refused()).Problem.Text("title").ShouldStartWith("“违法主体”“监测数据有效”尚无证据");
         var file = await story.Read(story.Officer);
         file["goal"]!["lacks"]!.AsArray().Select(lack => (string?)lack!["act"]).ShouldBe(["linkEvidence"]);
 

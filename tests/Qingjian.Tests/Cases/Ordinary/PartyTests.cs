@@ -53,7 +53,7 @@ public abstract class PartyTests(HostFixture host)
         });
         await story.Rewrite(stored => stored.Party = stored.Party with { Name = "丁大山养殖场", CreditCode = null });
         (await story.Read(story.Leader))["case"]!["notice"]!["hearingOffered"]!.GetValue<bool>().ShouldBeFalse();
-        (await story.Leader.GetStringAsync($"/api/cases/{story.Case}/quality")).ShouldContain("当事人的类别没有确认");
+        (await story.Leader.GetStringAsync($"/api/cases/{story.Case}/quality")).ShouldContain("当事人的类别未确认");
 
         var farmer = new
         {

@@ -200,7 +200,7 @@ public abstract partial class ServiceAndInterviewTests(HostFixture host)
         foreach (var (number, noted) in new[] { ("渝环罚〔2024〕1", true), ("渝环罚〔2024〕1号", false) })
         {
             var batch = await past.Check("old-decisions", $"文号,当事人,违法事实,决定日期,罚款金额（元）\n{number},{past.Firm},超标,2024-10-20,100000");
-            MoneyStory.Said(JsonNode.Parse(batch.GetRawText())!).Contains("可能被截断").ShouldBe(noted);
+            MoneyStory.Said(JsonNode.Parse(batch.GetRawText())!).Contains("可能已被截断").ShouldBe(noted);
         }
     }
 

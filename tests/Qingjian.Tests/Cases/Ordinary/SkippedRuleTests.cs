@@ -82,7 +82,7 @@ public sealed class SkippedRuleTests(SqliteHost host) : IClassFixture<SqliteHost
         await story.Rewrite(caseFile => (caseFile.Filing, caseFile.MonitorReview) = (caseFile.Filing with { Unit = new(UnitStanding.Asked) }, null));
 
         var found = await Findings(story);
-        foreach (var words in new[] { "还没有对立案签署意见", "自动监测数据或监控录像未经审核" })
+        foreach (var words in new[] { "尚未对立案签署意见", "自动监测数据或监控录像未经审核" })
             found.ShouldContain(words);
 
         await story.Refused(story.Leader, "decide", new { }, "unit-opinion");
@@ -90,7 +90,7 @@ public sealed class SkippedRuleTests(SqliteHost host) : IClassFixture<SqliteHost
         $"{(await story.Refused(story.Leader, "decide", new { }, "monitor-unreviewed"))["title"]}".ShouldContain("退回补充调查");
         await story.Act(story.Leader, "return", new { reason = "监控记录没有审核" });
         await story.AssessAndReport(150_000);
-        (await Findings(story)).ShouldNotMatch("还没有对立案签署意见|未经审核");
+        (await Findings(story)).ShouldNotMatch("尚未对立案签署意见|未经审核");
     }
 
     [Fact]

@@ -125,7 +125,7 @@ public sealed partial class TierTests
         await Weigh(story, 300_000);
         await story.Act(story.Officer, "forgo-responsible", new { reason = "责任人员已死亡" });
         await story.Act(story.Officer, "submit-report", Report());
-        (await story.Read(story.Officer))["goal"]!["warning"].Word().ShouldContain("还没有定下期限");
+        (await story.Read(story.Officer))["goal"]!["warning"].Word().ShouldContain("尚未确定期限");
         await Decide(story);
 
         (await story.TextOf("DOC25")).ShouldContain("其期限以我局另行送达的《责令改正违法行为决定书》为准。");

@@ -81,10 +81,10 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
         await story.ReviewAndNotify();
         await story.Discuss();
         story.Day(10, 23);
-        await story.RefusedBy(story.Leader, "decide", new { }, "doubt-unreviewed", "新旧法分不出轻重");
+        await story.RefusedBy(story.Leader, "decide", new { }, "doubt-unreviewed", "新旧法无法区分轻重");
         await Measured.Decided(story, discussed: false);
 
-        (await Measured.Words(story, "DOC23")).ShouldContain("新旧法分不出轻重");
+        (await Measured.Words(story, "DOC23")).ShouldContain("新旧法无法区分轻重");
         (await story.TextOf("DOC25")).ShouldContain("整体并不更轻");
         (await story.TextOf("DOC25")).ShouldContain("规定的没收违法所得，本案不予适用，理由是：没有违法所得。");
         (await Defects(story)).ShouldBeEmpty();
@@ -112,7 +112,7 @@ public sealed partial class TierTests(SqliteHost host) : IClassFixture<SqliteHos
         await story.Rewrite(caseFile => (caseFile.Law, caseFile.Forgone) = (caseFile.Law! with { OldLawReason = null }, []));
 
         var defects = await Defects(story);
-        defects.ShouldContain("适用了旧法，没有写明理由");
+        defects.ShouldContain("适用了旧法，未写明理由");
         defects.ShouldContain("应当没收违法所得");
         await story.Refused(story.Officer, "forgo-penalty", new { step = "警告", reason = "无" }, "not-ordered");
         await story.Act(story.Officer, "forgo-penalty", new { step = "没收违法所得", reason = "没有违法所得" });

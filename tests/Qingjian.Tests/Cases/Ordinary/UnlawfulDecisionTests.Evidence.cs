@@ -144,7 +144,7 @@ public abstract partial class UnlawfulDecisionTests
         sound.Remove("fileId");
         (object Entered, string Fault)[] faults =
         [
-            (new { taken = 1 }, "要求3个样品，只采了1个"),
+            (new { taken = 1 }, "要求3个样品，仅采集1个"),
             (new { method = "hour", taken = 1 }, "违法事实认定的是二噁英"),
             (new { on = "2026-08-01" }, "不在违法行为的起止日期之内"),
             (new { method = "noise" }, "与案由不符"),

@@ -67,9 +67,9 @@ public abstract partial class UnlawfulDecisionTests(HostFixture host)
     [InlineData("生态环境法典第1139条第1款第2项", "2026-03-18", "起施行，在行为终了以后")]
     [InlineData("生态环境法典第1171条第1款第5项", "2026-06-09", "起施行，在行为终了以后")]
     [InlineData("排污许可管理条例第34条第1项", "2026-09-08", "已不再适用")]
-    [InlineData("环境法典第1139条第1款第2项", "2026-03-18", "请写全称")]
-    [InlineData("大气污染法第115条", "2026-03-18", "请写全称")]
-    [InlineData("《大气污染防治法（2018年修正）》第115条", "2026-03-18", "请写全称")]
+    [InlineData("环境法典第1139条第1款第2项", "2026-03-18", "请填写全称")]
+    [InlineData("大气污染法第115条", "2026-03-18", "请填写全称")]
+    [InlineData("《大气污染防治法（2018年修正）》第115条", "2026-03-18", "请填写全称")]
     public async Task A_typed_article_does_not_get_round_the_change_of_law(string typed, string actTo, string why)
     {
         var (faults, day) = (new List<Refusal>(), DateOnly.Parse(actTo, CultureInfo.InvariantCulture));
@@ -272,17 +272,17 @@ public abstract partial class UnlawfulDecisionTests(HostFixture host)
         await story.RefusedBy(story.Leader, "decide", new { }, "doubt-unreviewed", "法定最高额");
         await Measured.Decided(story, discussed: false);
 
-        (await Measured.Words(story, "DOC23")).ShouldContain("罚款达到或者接近法定最高额");
+        (await Measured.Words(story, "DOC23")).ShouldContain("罚款达到或接近法定最高额");
         var decision = await story.TextOf("DOC25");
         decision.ShouldContain("不再责令改正");
         decision.ShouldNotContain("立即改正");
     }
 
     [Theory]
-    [InlineData("V030", "承租他人厂房生产，没有收集粉尘。", "租赁、承包或者委托运营")]
+    [InlineData("V030", "承租他人厂房生产，没有收集粉尘。", "租赁、承包或委托运营")]
     [InlineData("V025", "企业名称变更后没有重新报批环评文件。", "不是建设项目的重大变动")]
     [InlineData("V030", "建筑施工工地的土方未覆盖，出场车辆未冲洗。", "须经当地分工")]
-    [InlineData("V003", "总氮浓度为12mg/L，超过《某排放标准》（GB 1-2020）的限值15mg/L。", "并不高于限值")]
+    [InlineData("V003", "总氮浓度为12mg/L，超过《某排放标准》（GB 1-2020）的限值15mg/L。", "未高于限值")]
     public async Task Facts_on_which_penalties_have_fallen_go_before_the_legal_reviewer(string cause, string facts, string doubt)
     {
         var story = await Under(cause, Later, facts);

@@ -48,7 +48,7 @@ public abstract partial class WayBackTests(HostFixture host)
         await NotifyAgain(story, Higher);
         await story.Refused(story.Leader, "decide", new { }, way == Way.ByLegalReviewer ? "legal-review-needed" : "doubt-unreviewed");
         await story.PassLegalReview();
-        (await story.Words("DOC23")).ShouldContain("现在建议的处罚更重");
+        (await story.Words("DOC23")).ShouldContain("本次建议的处罚更重");
         await story.Act(story.Leader, "decide", new { });
         (await story.Words("DOC25")).ShouldMatch("(?s)2026年10月13日向你.*设备故障是供货方造成的.*不予采纳.*未再提出陈述申辩");
         (await story.Leader.GetStringAsync($"/api/cases/{story.Case}/dossier/contents")).ShouldContain("陈述申辩内容");
@@ -62,7 +62,7 @@ public abstract partial class WayBackTests(HostFixture host)
         await NotifyAgain(story, Higher);
         await GoBack(story, Way.Remanded);
         await Assess(story, Higher + 10000);
-        await story.RefusedUnder("复议或者诉讼", story.Officer, "submit-report", BuildReport(), "heavier-than-before");
+        await story.RefusedUnder("复议或诉讼", story.Officer, "submit-report", BuildReport(), "heavier-than-before");
         await NotifyAgain(story, Higher);
         await story.Act(story.Leader, "decide", new { });
     }

@@ -78,9 +78,7 @@ public sealed partial class WholeCaseTests
         await story.Act(story.Officer, "request-visit", new { purpose = "supplement", matter = "调取加药记录" });
         await story.Refused(story.Officer, "request-visit", new { purpose = "supplement", matter = "再去一次" }, "visit-out");
         var before = await story.Read(story.Officer);
-        before["next"]!.AsArray().Single(next => next!["act"]!.GetValue<string>() == "submitReport")!["blocked"]!
-            .GetValue<string>()
-            .ShouldContain("还没有反馈");
+        before["next"]!.AsArray().Single(next => next!["act"]!.GetValue<string>() == "submitReport")!["blocked"]!.GetValue<string>().ShouldContain("尚未反馈");
         var task = before["visits"]![0]!["taskId"]!.GetValue<string>();
         using var lead = await host.As(Role.EnforcementLead, "611000", name: "支队长");
         await MattersScene.Post(

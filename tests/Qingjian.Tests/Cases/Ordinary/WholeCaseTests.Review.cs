@@ -14,7 +14,7 @@ public sealed partial class WholeCaseTests
     {
         var story = await Investigating();
         await story.AssessAndReport();
-        (await story.Beside("pass-review", "程序")).ShouldContain("没有责令改正");
+        (await story.Beside("pass-review", "程序")).ShouldContain("未责令改正");
         (await story.Beside("pass-review", "时效")).ShouldContain("2026年9月8日");
         (await story.Beside("pass-review", "法律适用与裁量")).ShouldContain("法定100000元至1000000元");
         (await story.Beside("pass-review", "法律适用与裁量")).ShouldContain("处理建议 罚款390000元");

@@ -234,7 +234,7 @@ public sealed class QualityOnSqlite(SqliteHost host) : QualityTests(host), IClas
             "“违法主体”“监测数据有效”没有证据",
             "缺调查询问笔录",
             "尚未选定法律依据",
-            "批准立案：承办机构负责人还没有对立案签署意见",
+            "批准立案：承办机构负责人尚未对立案签署意见",
             $"笔录{(await story.Whole()).Visits[0].Record.Number}缺秦雪峰、顾长河、当事人的签名",
         ]);
         await story.Refused(story.Officer, "link-evidence", new { links = new[] { new { elementId = "party", evidenceId = "别的案件的" } } }, "link-unknown");

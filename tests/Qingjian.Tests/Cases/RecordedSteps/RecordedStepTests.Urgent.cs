@@ -65,7 +65,7 @@ public abstract partial class RecordedStepTests
         };
         story.On("2027-04-26");
         Dictionary<string, string> notice = new() { ["应当拆除的建筑物、构筑物或者设施"] = "全部厂房", ["自行拆除的期限"] = "2027-05-07" };
-        await story.MayNotRecord("demolition-notice", notice, "step-need", "没有责令拆除");
+        await story.MayNotRecord("demolition-notice", notice, "step-need", "未责令拆除");
         await story.MayNotRecord("enforce-at-once", decision, "step-state", "不能办理");
         var demand = await story.Act(story.Officer, "demand", NoFields);
         await story.Serve(story.Officer, demand["paperId"]!.GetValue<string>(), story.Today());

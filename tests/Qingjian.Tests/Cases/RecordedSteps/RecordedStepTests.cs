@@ -53,7 +53,7 @@ public abstract partial class RecordedStepTests(HostFixture host)
         await story.Refused(story.Officer, "propose-closing", Closing(MoneyStory.Performed), "unpaid");
         await story.MayNotRecord("agree-waiver", Waiver("117000"), "step-amount", "117,000.00");
         await story.MayNotRecord("agree-waiver", new(Waiver("0")) { ["当事人采取的补救措施"] = " " }, "step-answer", "补救措施");
-        await story.MayNotRecord("pardon-all", [], "step-kind", "没有这一事项");
+        await story.MayNotRecord("pardon-all", [], "step-kind", "未找到该事项");
 
         var agreement = await story.Records("agree-waiver", Waiver("0"));
         (await story.ReadStepState(agreement)).ShouldBe("open");

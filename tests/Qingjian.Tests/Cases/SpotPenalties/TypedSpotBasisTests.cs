@@ -33,7 +33,7 @@ public sealed class TypedSpotBasisTests(SqliteHost host) : IClassFixture<SqliteH
         await SummaryTests.Decide(story, request with { basis = "生态环境法典第1106条" }).Barred("no-basis", "已在案由目录中");
         await SummaryTests.Decide(story, request with { basis = "生态环境法典第1132条" }).Barred("no-basis", "款、项已在案由目录中");
         await SummaryTests.Decide(story, request with { violated = "水污染防治法第10条" }).Barred("no-basis", "不适用于此后终了的行为");
-        await SummaryTests.Decide(story, request with { basis = "环境法典第1132条" }).Barred("no-basis", "请写全称");
+        await SummaryTests.Decide(story, request with { basis = "环境法典第1132条" }).Barred("no-basis", "请填写全称");
         await SummaryTests
             .Decide(
                 story,
@@ -57,9 +57,9 @@ public sealed class TypedSpotBasisTests(SqliteHost host) : IClassFixture<SqliteH
             )
             .Barred("days-differ", "适用的法律不同");
         await SummaryTests.Decide(story, request with { provides = null }).Barred("no-basis", "罚款的最高额");
-        await SummaryTests.Decide(story, request with { provides = new { fineMin = 150, fineMax = 50 } }).Barred("no-basis", "最低额不能高于它");
-        await SummaryTests.Decide(story, request with { fine = 49 }).Barred("spot-range", "没有规定这样的处罚");
-        await SummaryTests.Decide(story, request with { fine = 151 }).Barred("spot-range", "没有规定这样的处罚");
+        await SummaryTests.Decide(story, request with { provides = new { fineMin = 150, fineMax = 50 } }).Barred("no-basis", "最低额不能高于最高额");
+        await SummaryTests.Decide(story, request with { fine = 49 }).Barred("spot-range", "未规定该处罚");
+        await SummaryTests.Decide(story, request with { fine = 151 }).Barred("spot-range", "未规定该处罚");
         string[] warning = ["警告"],
             licence = ["吊销许可证件"];
         await SummaryTests.Decide(story, request with { provides = new { may = warning } }).Barred("spot-range", "没有罚款");
@@ -79,7 +79,7 @@ public sealed class TypedSpotBasisTests(SqliteHost host) : IClassFixture<SqliteH
                     warning = true,
                 }
             )
-            .Barred("spot-range", "没有规定这样的处罚");
+            .Barred("spot-range", "未规定该处罚");
         var decided = await SummaryTests.Decide(story, request).Taken();
         (await story.Officer.GetStringAsync($"/api/spot-penalties/{decided!["id"]}")).ShouldContain("自填依据规定的处罚：罚款");
     }

@@ -99,9 +99,9 @@ public abstract partial class UpwardTests(HostFixture host)
         await head.Send(batch);
 
         var denied = await head.Receipt(form, "DWMC,结果,原因\nD厂,未退回,\nD厂,无错误,\nD厂,未发现异常,\nD厂,处理成功,\nD厂,合格,\nD厂,,校验通过，无异常\n");
-        Lists.Faults(denied).ShouldHaveSingleItem().ShouldContain("看不出“未退回”");
+        Lists.Faults(denied).ShouldHaveSingleItem().ShouldContain("无法判断“未退回”");
         await head.TakeIn(denied);
-        Lists.Faults(await head.Receipt(form, "DWMC,结果,原因\nD厂,,待审核\n")).ShouldHaveSingleItem().ShouldContain("看不出“待审核”");
+        Lists.Faults(await head.Receipt(form, "DWMC,结果,原因\nD厂,,待审核\n")).ShouldHaveSingleItem().ShouldContain("无法判断“待审核”");
         var turned = await head.Receipt(form, "DWMC,结果,原因\nD厂,不予退回,\nD厂,无需退回,\nD厂,撤销退回,\nD厂,不予接收,\n");
         Lists.Faults(turned).Count.ShouldBe(3, "only 不予接收 is a refusal");
         (await head.Lines(batch))[0].ShouldBe("D厂 new accepted");
@@ -170,9 +170,9 @@ public abstract partial class UpwardTests(HostFixture host)
 
         (string Sheet, string Said)[] wrong =
         [
-            ("名称,代码\n甲,1", "没有找到“列名”"),
+            ("名称,代码\n甲,1", "未找到“列名”"),
             ("列名,取自\n名称,企业名称", "回执标识"),
-            (Columns + "电话,,联系电话", "污染源没有这一项"),
+            (Columns + "电话,,联系电话", "污染源没有该项"),
             (Columns + "单位名称,,地址", "重复"),
             (Columns + "地址,,地址,,,,,([", "正则表达式"),
             (Columns + "状态,,状态,,,,,,在产", "第3行“代码对照”"),

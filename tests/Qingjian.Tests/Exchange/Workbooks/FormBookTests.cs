@@ -94,8 +94,8 @@ public sealed class FormBookTests
             Refuse(file).ShouldContain("文件类型选xlsx");
         Refuse("%PDF-1.7"u8.ToArray()).ShouldContain("PDF");
         Refuse(new byte[FormBook.MaxBytes + 1]).ShouldContain("超过5 MB");
-        Refuse(WithCells(new(' ', 21 << 20))).ShouldContain("解开后过大");
-        Refuse(WithCells("""<row r="1048576"><c r="XFD1048576"><v>1</v></c></row>""")).ShouldContain("表格太大");
+        Refuse(WithCells(new(' ', 21 << 20))).ShouldContain("解压后过大");
+        Refuse(WithCells("""<row r="1048576"><c r="XFD1048576"><v>1</v></c></row>""")).ShouldContain("表格过大");
 
         static string Refuse(byte[] file) => FormBook.Open(new MemoryStream(file)).Try(out _, out var why) ? "opened" : why.Message;
     }

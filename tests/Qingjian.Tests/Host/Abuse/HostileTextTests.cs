@@ -140,7 +140,7 @@ public sealed class HostileTextTests(PagesHost host, ITestOutputHelper output) :
         Sites(null).ShouldBe("*");
         Sites("none").ShouldBe("'none'");
         foreach (var wrong in new[] { "example.test", "https://example.test/page", "https://a.test; script-src *", "*, https://a.test" })
-            Should.Throw<OptionsValidationException>(() => Sites(wrong)).Message.ShouldContain("不能用");
+            Should.Throw<OptionsValidationException>(() => Sites(wrong)).Message.ShouldContain("无效");
 
         static string Sites(string? setting) =>
             EmbeddingSites.Read(new ConfigurationBuilder().AddInMemoryCollection([new("sites", setting)]).Build().GetSection("sites"));

@@ -119,7 +119,7 @@ public abstract class NeedToKnowTests(HostFixture host)
             .Problem.GetProperty("errors")
             .GetProperty("foundAt")[0]
             .GetString()!
-            .ShouldContain("年份不对");
+            .ShouldContain("年份不正确");
         foreach (var source in own)
             await Send(source, host.Clock.GetUtcNow()).Done();
 

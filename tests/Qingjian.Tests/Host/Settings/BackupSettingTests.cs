@@ -107,7 +107,7 @@ public sealed class BackupSettingTests(BackingUpOnSqlite host) : IClassFixture<B
             (@"D:\备份", "完整路径"),
             (Path.Combine(host.Folder, "backup"), "数据目录"),
             (Path.Combine(link, "backup"), "数据目录"),
-            (Path.Combine(AppContext.BaseDirectory, "wwwroot"), "系统自己使用"),
+            (Path.Combine(AppContext.BaseDirectory, "wwwroot"), "系统自用"),
             (Path.Combine(outside, "not-mounted", "backup"), "挂载"),
             (file, "不能写入"),
         ];

@@ -85,7 +85,7 @@ public abstract class TamperTests(HostFixture host)
         await host.Migrate(DataMigration.RowEvidence);
         var faults = await EveryColumn.Faults(host);
         await undo.ExecuteNonQueryAsync();
-        faults.Select(fault => fault.What).ShouldBe(["这一行没有存证条目", "存证过的这一行已被删除"]);
+        faults.Select(fault => fault.What).ShouldBe(["该行没有存证条目", "存证过的该行已被删除"]);
     }
 
     [Fact]

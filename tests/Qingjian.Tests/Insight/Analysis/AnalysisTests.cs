@@ -40,7 +40,7 @@ public abstract class AnalysisTests(HostFixture host) : MessageScenes(host)
 
         var year = await city.GetAsync(asked).Done();
         Said(year, "words").ShouldBe("举报件数2件，去年同期没有数据可比。");
-        Said(year, "notes").ShouldBe("本系统2024年3月1日启用，去年同期只有2024年3月1日以来的数据。没有数据的时间不算作0。");
+        Said(year, "notes").ShouldBe("本系统2024年3月1日启用，去年同期只有2024年3月1日以来的数据。没有数据的时间不按0计。");
         Before(await city.GetAsync($"{asked}&by=month").Done()).Take(4).ShouldBe([null, null, 1, 0]);
         Before(await city.GetAsync($"{asked}&by=county").Done()).ShouldAllBe(value => value == null);
         var sheet = await city.GetAsync("/api/evaluation?from=2025-01-01&to=2025-12-31").Done();
@@ -92,7 +92,7 @@ public abstract class AnalysisTests(HostFixture host) : MessageScenes(host)
             .ShouldBe(["2/3", "0/1"]);
         var rate = await city.GetAsync($"{asked}&measures=case-rate&by=kind&shape=pie&share=true").Done();
         rate.Text("shape").ShouldBe("bar");
-        Said(rate, "notes").ShouldContain("不算占比");
+        Said(rate, "notes").ShouldContain("不计算占比");
 
         // The same address in a county: its own numbers, and never a nought for a neighbour.
         using var county = await Host.As(Role.EnforcementOfficer, "611002");
@@ -277,7 +277,7 @@ public abstract class AnalysisTests(HostFixture host) : MessageScenes(host)
             .ShouldBe(["cells.0", "cells.2"]);
         await Answer(second, 1, "5", "线下受理", "").Done();
         await city.Take(replies[1], "send-back", new { reason = "与台账不符" }).Done();
-        (await Sums())[0].ShouldBe("2 不含2个没有数的地区");
+        (await Sums())[0].ShouldBe("2 不含2个无数据的地区");
         await Answer(second, 1, "4", "线下受理三件", "").Done();
 
         (await silent.Box("urged")).ShouldNotContain(ids[2]);
@@ -296,7 +296,7 @@ public abstract class AnalysisTests(HostFixture host) : MessageScenes(host)
             .ShouldBe([false, false, true]);
         await city.Take(canvass, "close").Done();
         (await city.GetAsync($"{canvass}/table").Done()).Each("rows", "state").ShouldBe(["merged", "merged", "missed"]);
-        (await Sums()).ShouldBe(["6 不含1个没有数的地区", "0 不含1个没有数的地区", "3 不含2个没有数的地区", " "]);
+        (await Sums()).ShouldBe(["6 不含1个无数据的地区", "0 不含1个无数据的地区", "3 不含2个无数据的地区", " "]);
         var lines = (await city.GetStringAsync($"{canvass}/table/export?format=csv")).Split("\r\n");
         lines[0].ShouldContain(",'=困难,");
         lines[2].ShouldStartWith("洛南县,4,0,,人手不足,已汇总");

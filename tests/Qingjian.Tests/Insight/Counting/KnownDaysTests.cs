@@ -114,7 +114,7 @@ public abstract class KnownDaysTests(HostFixture host)
         (await Compared("2026-07-01", "2026-07-31")).ShouldStartWith("举报件数1件，上期没有数据可比。本系统2026年12月18日启用，上期只有2026年6月29日至");
         (await Compared("2026-09-01", "2026-09-30")).ShouldBe("举报件数1件，比上期增加1件（上期为0）。");
         (await Compared("2026-09-16", "2026-10-15")).ShouldBe(
-            "举报件数1件，数据不全，不与上期比较。本系统2026年12月18日启用，这段时间只有2026年9月16日至2026年9月30日的数据。没有数据的时间不算作0。"
+            "举报件数1件，数据不全，不与上期比较。本系统2026年12月18日启用，该时段只有2026年9月16日至2026年9月30日的数据。没有数据的时间不按0计。"
         );
         var months = await lead.GetAsync("/api/analysis?dataset=complaints&period=thisYear&by=month&compare=before").Done();
         months.GetProperty("words")[1].GetString().ShouldBe("按月看（只比较完整的），2026年7月、2026年9月最高（均为1件，各占20%），2026年8月最低（0件）。");

@@ -112,7 +112,7 @@ public abstract partial class EvaluationTests(HostFixture host)
             .Breakdowns.SelectMany(table => table.Lines)
             .Where(line => line.Warning is not null)
             .Select(line => $"{line.Name} {line.Warning}")
-            .ShouldBe(["洛南县 超标和举报12件，没有立案"]);
+            .ShouldBe(["洛南县 超标和举报12件，未立案"]);
 
         sheet.Sources.Select(level => level.Cases.Rows).ShouldBe([3, 1, 2]);
         sheet.Sources.SelectMany(level => level.Shares).ShouldAllBe(share => share.Reference == null);
@@ -131,8 +131,8 @@ public abstract partial class EvaluationTests(HostFixture host)
             .Select(hint => $"{hint.Officer} {hint.Pattern}")
             .ShouldBe(
                 [
-                    "窦文博 承办的10件罚款决定中有9件在法定下限或者以下",
-                    "何静 承办的10件罚款决定中有9件在法定下限或者以下",
+                    "窦文博 承办的10件罚款决定中有9件在法定下限或以下",
+                    "何静 承办的10件罚款决定中有9件在法定下限或以下",
                     "秦雪峰 演示丹江水质净化有限公司的6次检查中参加了6次",
                     "顾长河 演示丹江水质净化有限公司的6次检查中参加了6次",
                 ],

@@ -215,7 +215,7 @@ public abstract class FeedbackTests(HostFixture host)
         await lead.Take(list, "start").Done();
         picks = await Picks();
         (picks[taken].Text("leftFor"), picks.Values.Count(pick => pick.GetProperty("task").ValueKind is JsonValueKind.Object)).ShouldBe(("已有任务", 4));
-        picks[closed].Text("leftFor").ShouldBe("已停产、关闭或者迁出");
+        picks[closed].Text("leftFor").ShouldBe("已停产、关闭或迁出");
 
         using var wang = await scene.Officer(scene.Wang, "王执法");
         var (task, before) = (picks["可疑"].GetProperty("task").Id(), await Rank("正面"));

@@ -27,7 +27,7 @@ public abstract class PublicSourceTests(HostFixture host)
         outlet.GetProperty("values")[0].GetProperty("value").GetDecimal().ShouldBe(12m);
         outlet.Text("note").ShouldBe("此后的小时数据尚未收到");
         outlet = await Outlet(silent);
-        (outlet.GetProperty("values").GetArrayLength(), outlet.Text("note")).ShouldBe((0, "这段时间没有数据"));
+        (outlet.GetProperty("values").GetArrayLength(), outlet.Text("note")).ShouldBe((0, "该时段没有数据"));
 
         async Task<System.Text.Json.JsonElement> Outlet(SupervisionScene scene) =>
             (await nobody.Read($"/api/public/sources/{scene.EnterpriseId}")).GetProperty("figures").GetProperty("outlets")[0];

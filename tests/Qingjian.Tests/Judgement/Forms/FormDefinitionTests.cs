@@ -50,10 +50,10 @@ public class FormDefinitionTests
         Faults(["gate"], ("permit", "yes"), ("until", "2027-06-30"), ("kind", "简化管理"), ("flow", "12000.5"), ("other flow", "1.2万吨/日")).ShouldBeEmpty();
 
     [Fact]
-    public void What_must_be_answered_is_named_by_its_question() => Faults([]).ShouldBe(["“permit？”是必答项，请作答。", "“gate？”还没有照片，请拍照或录像。"]);
+    public void What_must_be_answered_is_named_by_its_question() => Faults([]).ShouldBe(["“permit？”是必答项，请作答。", "“gate？”尚无照片，请拍照或录像。"]);
 
     [Theory]
-    [InlineData("permit", "maybe", "“permit？”请答是、否或者不适用。")]
+    [InlineData("permit", "maybe", "“permit？”请答是、否或不适用。")]
     [InlineData("until", "明年", "“until？”请填写日期。")]
     [InlineData("kind", "登记管理", "“kind？”请从重点管理、简化管理中选择。")]
     [InlineData("flow", "1,2万", "“flow？”请只填数值，单位为立方米。")]
@@ -78,7 +78,7 @@ public class FormDefinitionTests
 
     [Fact]
     public void A_no_asks_for_a_word_and_a_photo() =>
-        Faults(["gate"], ("permit", "no")).ShouldBe(["“permit？”答为否，请写明所见。", "“permit？”答为否，请拍照或录像取证。"]);
+        Faults(["gate"], ("permit", "no")).ShouldBe(["“permit？”答为否，请填写所见。", "“permit？”答为否，请拍照或录像取证。"]);
 
     [Fact]
     public void A_hidden_question_is_neither_asked_nor_read()

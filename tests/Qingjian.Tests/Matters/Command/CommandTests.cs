@@ -59,7 +59,7 @@ public abstract class CommandTests(HostFixture host)
         (await Matter(lead, scene)).Text("clueId").ShouldBe(clue);
         var task = await scene.TaskFor(lead, clue);
         var path = $"/api/tasks/{task}";
-        (await Matter(lead, scene)).Text("word").ShouldBe("没派人");
+        (await Matter(lead, scene)).Text("word").ShouldBe("未派发");
         var board = await lead.Read("/api/command/board");
         board.Each("tasks", "id").ShouldContain(task);
         board.Each("units", "id").ShouldContain(scene.Bureau);
@@ -76,7 +76,7 @@ public abstract class CommandTests(HostFixture host)
 
         host.Clock.Advance((await lead.Read(path)).GetProperty("stepDue").GetDateTimeOffset().AddMinutes(1) - host.Clock.GetUtcNow());
         matter = await Matter(lead, scene);
-        (matter.Text("attention"), matter.Text("word"), matter.GetProperty("sendable").GetBoolean()).ShouldBe(("nobody", "没人接", true));
+        (matter.Text("attention"), matter.Text("word"), matter.GetProperty("sendable").GetBoolean()).ShouldBe(("nobody", "无人接受", true));
         var cards = (await lead.Read("/api/overview")).GetProperty("cards").EnumerateArray().ToDictionary(card => card.Text("key"));
         foreach (var (block, figure, card) in new[] { ("supervision", "unanswered", "duty-alarms"), ("matters", "late", "tasks-late") })
         {

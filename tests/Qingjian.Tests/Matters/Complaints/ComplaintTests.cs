@@ -357,7 +357,7 @@ public abstract class ComplaintTests(HostFixture host)
 
     [Theory]
     [InlineData("complaints", "工单编号,区县,地点,经过\nDH1,611002,河东,冒烟\n", "请填写收到时间")]
-    [InlineData("complaints", "工单编号,区县,地点,经过,收到时间,办理期限\nDH1,611002,河东,冒烟,2026-11-10,2025-11-20\n", "比收到时间早了半年以上")]
+    [InlineData("complaints", "工单编号,区县,地点,经过,收到时间,办理期限\nDH1,611002,河东,冒烟,2026-11-10,2025-11-20\n", "比收到时间早半年以上")]
     [InlineData("problems", "问题,对象,区县,发现日期,责任单位,整改期限\n渣土未苫盖,南坡工地,611002,2026-11-10,城管局,2026-01-20\n", "早于发现日期")]
     public async Task A_row_whose_last_day_lies_before_its_first_is_handed_back(string kind, string list, string why)
     {

@@ -104,7 +104,7 @@ public sealed class OrderTextTests
     {
         var read = ReadOrderText.Read("工单编号\t诉求内容\t来电人\t住址\n砖厂夜里冒烟。\t孟秋白\t桂花苑2栋301", Counties);
         (read.Text, read.Name, read.Unsure!.Count).ShouldBe((null, null, 3));
-        ReadOrderText.Read("工单编号\t诉求内容\nA0001\t冒烟\nA0002\t扬尘", Counties).Notes.ShouldHaveSingleItem().ShouldContain("几张工单");
+        ReadOrderText.Read("工单编号\t诉求内容\nA0001\t冒烟\nA0002\t扬尘", Counties).Notes.ShouldHaveSingleItem().ShouldContain("多张工单");
     }
 
     [TheoryWithShared("reported-faults-3")]

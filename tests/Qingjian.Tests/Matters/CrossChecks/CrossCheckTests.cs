@@ -144,7 +144,10 @@ public abstract class CrossCheckTests(HostFixture host) : IAsyncLifetime
         await Bring(Manifests, loads);
         (await lead.Offer(Manifests, [Heads, loads[1], Load("市里查的厂", 2, 9000, 9000)])).Each("effects", "text").Count.ShouldBe(2);
         using var county = await host.As(Role.EnforcementLead, "611021");
-        Lists.Faults(await county.Offer(Manifests, [Heads, Load("市里查的厂", 1, 9240, 9240)], area: "洛南县")).ShouldHaveSingleItem().ShouldContain("不能改");
+        Lists
+            .Faults(await county.Offer(Manifests, [Heads, Load("市里查的厂", 1, 9240, 9240)], area: "洛南县"))
+            .ShouldHaveSingleItem()
+            .ShouldContain("无权修改");
         imports.Add(await county.Bring(Manifests, [Heads, Load("市里查的厂", 3, 9000, 9000)], area: "洛南县"));
         await host.Compare();
         (await lead.Hits("X14")).ShouldHaveSingleItem().Text("division").ShouldBe("611000");

@@ -223,7 +223,7 @@ public abstract class OwnCheckTests(HostFixture host) : IAsyncLifetime
             (Filter(1, Test(Cell("1); --"), CrossSign.Filled)), "没有“1); --”这一列"),
             (Filter(1, Test(Cell("移出量", 7), CrossSign.Filled)), "“移出量”所在的步骤"),
             (new(1, PlanShape.Totals) { Tests = [new([Test(Sum("废物代码", 0, 1), CrossSign.Above, "1")])] }, "“废物代码”是文字，不能求合计"),
-            (new(1, PlanShape.Present) { With = Manifests }, "按哪几列对应"),
+            (new(1, PlanShape.Present) { With = Manifests }, "对应的列"),
             (new(1, PlanShape.Missing) { With = "matters_clue" }, "没有“matters_clue”这张表"),
         ];
         foreach (var (step, words) in unfit)

@@ -130,7 +130,7 @@ public abstract class ShippedCheckTests(HostFixture host) : IAsyncLifetime
     {
         var batch = await lead.Offer("用电用水", ["户名,户号,年月,用电类别", "某厂,1,2026-03,大工业"]);
         batch.GetProperty("good").GetInt32().ShouldBe(0);
-        Lists.Faults(batch).ShouldHaveSingleItem().ShouldContain("至少要有一项");
+        Lists.Faults(batch).ShouldHaveSingleItem().ShouldContain("至少须有一项");
         await Bring("用电用水", ["户名,户号,年月,用水量（吨）", "某厂,1,2026-03,420"]);
     }
 

@@ -75,7 +75,7 @@ public sealed class AnswerCheckTests
     [InlineData("法典第1999条", 12, "没有第1999条")]
     [InlineData("《国家危险废物名录》第19条", 12, "是节选")]
     [InlineData("许可条例第99条", 12, "没有第99条")]
-    [InlineData("许可条例第35条", 12, "没有提供给模型")]
+    [InlineData("许可条例第35条", 12, "未提供给模型")]
     [InlineData("许可条例第33条规定罚三百万元", 12, "只见于提问")]
     [InlineData("许可条例第33条规定罚2万元", 12, "另见于《排污许可管理条例》第三十七条")]
     public void A_mark_says_why(string answer, int month, string why) =>

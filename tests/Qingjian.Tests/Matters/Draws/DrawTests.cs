@@ -140,7 +140,7 @@ public abstract class DrawTests(HostFixture host)
         var progress = await lead.Read($"{at}/progress");
         progress.Each("causes", "remedy").ShouldBe(["send", "byHand"]);
         var visits = progress.GetProperty("tasks").EnumerateArray().ToLookup(each => each.GetProperty("crew").GetArrayLength());
-        visits[0].ShouldHaveSingleItem().Text("unstaffed").ShouldBe("封存的名录库里能在当地执法的有2人；王执法申报回避");
+        visits[0].ShouldHaveSingleItem().Text("unstaffed").ShouldBe("封存的名录库中能在当地执法的有2人；王执法申报回避");
         (await lead.Read($"{at}/recomputed")).GetProperty("right").GetBoolean().ShouldBeTrue();
 
         var shut = visits[2].First().Id();

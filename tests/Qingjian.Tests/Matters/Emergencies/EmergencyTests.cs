@@ -69,7 +69,7 @@ public abstract class EmergencyTests(HostFixture host)
         var oil = (await lead.Read(at)).GetProperty("thing").GetProperty("values")[0].GetProperty("limit");
         (oil.GetProperty("upper").GetDecimal(), oil.Text("basis")).ShouldBe((0.05m, "GB 3838-2002 表1 地表水Ⅲ类"));
         await Round("10:00", "村委会 二氧化硫 0.6");
-        (await Said()).ShouldBe("第2轮监测：1个结果，未能评价1个（二氧化硫没有写单位）");
+        (await Said()).ShouldBe("第2轮监测：1个结果，未能评价1个（二氧化硫未填写单位）");
         await lead.Take(
                 at,
                 "strike",

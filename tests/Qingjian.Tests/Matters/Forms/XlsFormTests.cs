@@ -77,7 +77,7 @@ public sealed class XlsFormTests(SqliteHost host) : IClassFixture<SqliteHost>
     [Theory]
     [InlineData("露天: 在｛位置｝露天堆放。", "露天", "在{位置}露天堆放。", null)]
     [InlineData("没有覆盖。", "没有覆盖", "没有覆盖。", null)]
-    [InlineData("露天：在{位置露天堆放。", "露天", "在{位置露天堆放。", "留给现场填写的空")]
+    [InlineData("露天：在{位置露天堆放。", "露天", "在{位置露天堆放。", "供现场填写的空白")]
     [InlineData("停运：未运行或者未加药。", "停运", "未运行或者未加药。", "分成几种情况")]
     [InlineData("停运：经检查，泵未运行。", "停运", "经检查，泵未运行。", "直接写事实")]
     public void A_fact_comes_in_as_typed_and_the_draft_names_what_is_wrong_with_it(string cell, string label, string sentence, string? flaw)
@@ -137,7 +137,7 @@ public sealed class XlsFormTests(SqliteHost host) : IClassFixture<SqliteHost>
         var (first, measured) = (read.Form.Items[1], read.Form.Items[3]);
         (first.Question, first.How, string.Join(' ', first.ViolationCodes)).ShouldBe(("是否在产", "看烟囱", "V022 V005"));
         (measured.Factor, measured.Says).ShouldBe(("a21026", new FormSentences(RecordPart.Other, null, null, "测得{}。")));
-        foreach (var told in new[] { "label::English", "appearance", "start没有导入", "按是否题导入" })
+        foreach (var told in new[] { "label::English", "appearance", "start未导入", "按是否题导入" })
             read.Remarks.ShouldContain(remark => remark.Contains(told), told);
         JsonSerializer.Serialize(Read(XlsFormWriter.Write(read.Form)).Form).ShouldBe(JsonSerializer.Serialize(read.Form));
     }
@@ -168,7 +168,7 @@ public sealed class XlsFormTests(SqliteHost host) : IClassFixture<SqliteHost>
     {
         const string choices = "list name|value|caption\nyn|yes|Yes\nyn|no|No\nyn|na|N/A\nm|w|废水\nm|g|废气\nlist_x|c1|是\nlist_x|c2|否";
         var read = Read(Workbook.Of($"type|name|label|bind::relevant|constraint\n{rows}", choices, settings: null));
-        read.Remarks.ShouldAllBe(remark => !remark.Contains("没有导入"));
+        read.Remarks.ShouldAllBe(remark => !remark.Contains("未导入"));
         var form = read.Form with { Id = "f", Title = "清单", Version = "1", Industries = ["3031"] };
         ChecklistFlaws.ListAll(form, Codes).ShouldBeEmpty();
         var answers = given.Split(';').Select(each => new FormAnswer(each.Split('=')[0], each.Split('=')[1], "所见")).ToList();
@@ -200,11 +200,11 @@ public sealed class XlsFormTests(SqliteHost host) : IClassFixture<SqliteHost>
 
     [Theory]
     [InlineData("calculation", "calculate|b||1 + 1", "第3行 A列（type）", "不做计算")]
-    [InlineData("", "geotrace|b|乙", "第3行 A列（type）", "“乙”没有导入")]
+    [InlineData("", "geotrace|b|乙", "第3行 A列（type）", "“乙”未导入")]
     [InlineData("", "select_one_from_file towns.csv|b|乙", "第3行 A列（type）", "文字题")]
-    [InlineData("", "begin_group|b|乙", "第3行 A列（type）", "没有结束")]
+    [InlineData("", "begin_group|b|乙", "第3行 A列（type）", "缺少结束")]
     [InlineData("", "end_group", "第3行 A列（type）", "对应的分组")]
-    [InlineData("", "begin_repeat|b|乙\nbegin_repeat|c|丙\ntext|d|丁\nend_repeat\nend_repeat", "第4行 A列（type）", "只问一遍")]
+    [InlineData("", "begin_repeat|b|乙\nbegin_repeat|c|丙\ntext|d|丁\nend_repeat\nend_repeat", "第4行 A列（type）", "仅作答一次")]
     [InlineData("", "text|b|#REF!", "第3行 C列（label）", "公式")]
     [InlineData("", "text|b|${a}的原因", "第3行 C列（label）", "不能带入")]
     [InlineData("", "text|b|乙|备注", "第3行 D列", "没有列名")]

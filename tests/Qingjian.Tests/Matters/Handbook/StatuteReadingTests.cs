@@ -96,8 +96,8 @@ public sealed class StatuteReadingTests
     [InlineData("%PDF-1.7", "PDF")]
     [InlineData("PK不是文档", "损坏")]
     [InlineData("{\\rtf1 ", "另存为")]
-    [InlineData("关于加强管理的通知\n一、总体要求。", "没有找到")]
-    [InlineData("第一条 乱\uFFFD码。", "第一条里有乱码")]
+    [InlineData("关于加强管理的通知\n一、总体要求。", "未找到")]
+    [InlineData("第一条 乱\uFFFD码。", "第一条中有乱码")]
     public void What_is_no_law_is_refused_with_its_cause(string content, string cause)
     {
         StatuteFile.Read(Encoding.UTF8.GetBytes(content)).Try(out _, out var why).ShouldBeFalse();

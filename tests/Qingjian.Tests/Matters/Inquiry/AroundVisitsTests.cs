@@ -217,7 +217,7 @@ public abstract class AroundVisitsTests(HostFixture host)
         (told.Text("fate"), told.Text("reply"), told.GetProperty("clueId").ValueKind).ShouldBe(("dismissed", "经核实已整改", JsonValueKind.Null));
         await third.Take(finding, "withdraw", new { reason = "看错了" }).Done();
         await host.DeliverEvents();
-        (await lead.Read(clue)).ToString().ShouldContain("撤回了这项上报");
+        (await lead.Read(clue)).ToString().ShouldContain("撤回了该项上报");
 
         async Task<JsonElement> Row(HttpClient who) => (await who.Read($"/api/third-party-findings?findingId={id}")).GetProperty("items")[0];
 

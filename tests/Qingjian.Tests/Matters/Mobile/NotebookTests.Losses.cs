@@ -64,7 +64,7 @@ public abstract partial class NotebookTests
         (exhibit.Text("name"), exhibit.Text("sha256"), exhibit.GetProperty("covered").GetBoolean()).ShouldBe(
             ("排口.mp4", TestNotebook.Hash(book.Files[file]), false)
         );
-        exhibit.GetProperty("marks").ToString().ShouldContain("钥匙丢失");
+        exhibit.GetProperty("marks").ToString().ShouldContain("密钥丢失");
         (await outing.Lead.GetByteArrayAsync($"/api/files/{exhibit.Text("fileId")}")).ShouldBe(book.Files[file]);
 
         var signed = await Finished(outing);

@@ -73,7 +73,7 @@ public abstract partial class PermitTests
                 "其他排放合计 VOCs unmeasured",
             ]);
         var gap = (await Rows(desk, "gaps?state=open&q=少报")).ShouldHaveSingleItem();
-        const string facts = "DA001氮氧化物报告131吨，自动监测有效数据累计180吨（有效数据占整个报告期的97.8%，联网以前的小时算缺失），少49吨";
+        const string facts = "DA001氮氧化物报告131吨，自动监测有效数据累计180吨（有效数据占整个报告期的97.8%，联网以前的小时计为缺失），少49吨";
         gap.Text("facts").ShouldContain(facts);
         (await desk.Read($"/api/sources/{id}/permit/checklist")).Each("questions", "text")[0].ShouldBe($"{Third}执行报告中DA001的氮氧化物排放量是否与台账一致");
         string[] ids = [gap.Id()];

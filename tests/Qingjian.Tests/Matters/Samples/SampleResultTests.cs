@@ -182,7 +182,7 @@ public abstract class SampleResultTests(HostFixture host)
 
     [Theory]
     [InlineData("clean", "不能写“未发现违法行为”")]
-    [InlineData("doubled", "登记了不止一次")]
+    [InlineData("doubled", "重复登记")]
     [InlineData("unsampled", "才能选“待监测结果”")]
     public async Task A_record_is_not_sealed_with_a_conclusion_or_bottles_that_cannot_be(string fault, string words)
     {

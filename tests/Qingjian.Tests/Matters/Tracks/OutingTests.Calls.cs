@@ -32,10 +32,10 @@ public abstract partial class OutingTests
         await using var media = await MediaStandIn.Start(host);
         (await Health()).Single().State.ShouldBe(HealthLevel.Sound);
         media.Global = new { later = true, laterQUICAddress = ":8899" };
-        (await Health()).Single().Advice.ShouldNotBeNull().ShouldContain("用不到的端口（later :8899）");
+        (await Health()).Single().Advice.ShouldNotBeNull().ShouldContain("不需要的端口（later :8899）");
         media.Down = true;
         (await Health()).Single().State.ShouldBe(HealthLevel.Faulty);
-        (await admin.Read("/api/settings/media")).Text("advice").ShouldContain("没有安装 MediaMTX");
+        (await admin.Read("/api/settings/media")).Text("advice").ShouldContain("未安装 MediaMTX");
 
         Task<IReadOnlyList<HealthPart>> Health() => host.InScope(scope => scope.GetRequiredService<MediaHealth>().CheckHealth(default));
     }
@@ -152,7 +152,7 @@ public abstract partial class OutingTests
         media.Recorded.Clear();
         await wang.PostAsync($"{call}/marks", null).Done();
         await wang.PostAsync($"{call}/end", null).Done();
-        (await Cut(30)).Text("fault").ShouldContain("没有录到");
+        (await Cut(30)).Text("fault").ShouldContain("未录到");
 
         async Task<JsonElement> Cut(int secondsLater)
         {

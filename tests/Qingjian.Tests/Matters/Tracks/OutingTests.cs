@@ -282,7 +282,7 @@ public abstract partial class OutingTests(HostFixture host) : IAsyncLifetime
         stream.ToString().ShouldNotContain("key=1");
         (await Post(wang, $"{At}/stream/open", new { })).Text("address").ShouldBe(address);
         await Post(lead, $"{At}/stream", new { version = stream.GetProperty("version").GetInt64() });
-        (await Lines()).Take(5).ShouldBe(["撤下现场视频", "打开现场视频", "现场视频无应答（连接不上）", "现场视频有应答", "登记现场视频：未探测"]);
+        (await Lines()).Take(5).ShouldBe(["撤下现场视频", "打开现场视频", "现场视频无应答（无法连接）", "现场视频有应答", "登记现场视频：未探测"]);
 
         async Task<JsonElement> Stream() => (await Outing(lead)).GetProperty("stream");
     }

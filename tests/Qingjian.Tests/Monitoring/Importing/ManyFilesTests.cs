@@ -86,7 +86,7 @@ public abstract class ManyFilesTests(HostFixture host)
         var files = $"/api/imports/batches/{(await one.Engineer.PostAsync("/api/imports/series/files", Lists.Form(cut, "日报.xlsx")).Done()).Id()}/files";
         var view = await Worked(one, files, "check", new { answers = Array.Empty<object>() });
         view.GetProperty("filesWaiting").GetInt32().ShouldBe(1);
-        view.GetProperty("shown")[0].GetProperty("check").Text("problem").ShouldContain("没有传完整");
+        view.GetProperty("shown")[0].GetProperty("check").Text("problem").ShouldContain("传输不完整");
     }
 
     [Fact]
@@ -99,7 +99,7 @@ public abstract class ManyFilesTests(HostFixture host)
         view.GetProperty("sum").GetProperty("remarks").GetRawText().ShouldContain("同一段时间");
         view = await Worked(one, files, "take?judge=true", null);
         (view.GetProperty("taken").GetInt32(), view.GetProperty("filesWaiting").GetInt32()).ShouldBe((24, 1));
-        view.GetProperty("shown")[0].GetProperty("check").Text("problem").ShouldContain("也有这个时段，数值不同");
+        view.GetProperty("shown")[0].GetProperty("check").Text("problem").ShouldContain("也有该时段，数值不同");
     }
 
     [Fact]
@@ -125,11 +125,11 @@ public abstract class ManyFilesTests(HostFixture host)
         Put("在写.csv", exports.KilnDay("2026-10-03", _ => 9));
         await exports.Scene.Run<WatchFolders>();
         await exports.Judge();
-        (await exports.Engineer.GetStringAsync("/api/inbox")).ShouldContain("有2个文件或者子文件夹的名称是乱码");
+        (await exports.Engineer.GetStringAsync("/api/inbox")).ShouldContain("有2个文件或子文件夹的名称是乱码");
         await RunInFolder(@"rm -r $(printf '\312\375\276\335')*");
         Directory.GetFiles(folder).Select(Path.GetFileName).ShouldBe(["在写.csv", "链接.csv"], ignoreOrder: true);
         ((await exports.Stored("Hour", "2026-10-01", "2026-10-05")).Count, (await exports.Verdicts()).Count).ShouldBe((47, 1));
-        (await exports.Engineer.GetStringAsync("/api/inbox")).ShouldContain("1个文件没有导完");
+        (await exports.Engineer.GetStringAsync("/api/inbox")).ShouldContain("1个文件未导入完毕");
 
         await exports.Engineer.PostAsJsonAsync("/api/imports/series/folder", new { watched = false, judges = true }).Done();
         Put("后来.csv", exports.KilnDay("2026-10-05", _ => 10));

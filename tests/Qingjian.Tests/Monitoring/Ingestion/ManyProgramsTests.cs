@@ -85,7 +85,7 @@ public sealed class ManyProgramsTests : IAsyncLifetime
         var web = await Start("web", "web");
         using var engineer = await web.As(Role.MonitoringEngineer);
         await Until(() => web.Get<Colleagues>().HasLooked);
-        (await engineer.GetAsync("/api/gateway").Done()).GetProperty("fault").ToString().ShouldContain("没有网关");
+        (await engineer.GetAsync("/api/gateway").Done()).GetProperty("fault").ToString().ShouldContain("没有正在运行的网关");
         var (one, two) = (await Start("one", "gateway,worker"), await Start("two", "gateway,worker"));
         await Until(() => (one.LanesHeld, two.LanesHeld) == (8, 8));
         web.Get<GatewayService>().Port.ShouldBe(0);

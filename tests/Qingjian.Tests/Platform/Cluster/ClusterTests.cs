@@ -249,7 +249,7 @@ public sealed class ClusterTests : IAsyncLifetime
         File.Copy(Key, open);
         if (!OperatingSystem.IsWindows())
             File.SetUnixFileMode(open, UnixFileMode.UserRead | UnixFileMode.GroupRead);
-        foreach (var (key, words) in new[] { ("", "需要主密钥"), (Key + "x", "没有找到"), (open, "chmod 600"), (another, "打不开数据库里的密钥") })
+        foreach (var (key, words) in new[] { ("", "需要主密钥"), (Key + "x", "未找到"), (open, "chmod 600"), (another, "无法打开数据库中的密钥") })
             (await Should.ThrowAsync<OptionsValidationException>(Bare("late", "web", key).Start)).Message.ShouldContain(words);
         (await Should.ThrowAsync<UnfitStoreException>(Bare("alone", null).Start)).Message.ShouldContain("属于一个集群");
     }

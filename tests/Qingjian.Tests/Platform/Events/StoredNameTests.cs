@@ -47,7 +47,7 @@ public sealed class StoredNameTests(SqliteHost host) : IClassFixture<SqliteHost>
     {
         var row = await Told("Qingjian.Matters.Contract.SomethingOfTomorrow", "{}");
         row.ToldAt.ShouldBeNull();
-        row.Fault.ShouldNotBeNull().ShouldContain("不认识");
+        row.Fault.ShouldNotBeNull().ShouldContain("无法识别");
         row.NextAt.ShouldNotBeNull();
     }
 

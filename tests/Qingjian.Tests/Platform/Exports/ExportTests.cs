@@ -39,7 +39,7 @@ public abstract partial class ExportTests(HostFixture host)
         (await lead.Read(Own)).GetArrayLength().ShouldBe(0);
 
         var failed = await Finished(lead, $"{Tasks}&from=never");
-        failed.Text("failure").ShouldContain("无法读懂");
+        failed.Text("failure").ShouldContain("无法识别");
         (await lead.GetAsync($"{Own}/{failed.Id()}/file").Code()).ShouldBe("export-no-file");
     }
 

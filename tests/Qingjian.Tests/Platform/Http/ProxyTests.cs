@@ -107,7 +107,7 @@ public sealed class ProxyTests(SqliteHost host) : IClassFixture<SqliteHost>
         Should
             .Throw<OptionsValidationException>(() => Proxies.ReadTrustedNetworks(Setting(text)))
             .Failures.ShouldHaveSingleItem()
-            .ShouldContain($"“{text}”不能用。请写代理服务器的地址");
+            .ShouldContain($"“{text}”无效。请填写代理服务器的地址");
 
     private static IConfigurationSection Setting(string text) => Configuration(text).GetSection("Proxy:TrustedNetworks");
 

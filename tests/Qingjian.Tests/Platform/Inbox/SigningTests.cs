@@ -161,7 +161,7 @@ public sealed class SigningOnSqlite(SqliteHost host) : IClassFixture<SqliteHost>
         using var head = await host.InBrowser(await host.As(Role.BureauLeader), proven: true);
         var row = await RowOf(head, story.Case);
         row.Brief.Text("title").ShouldStartWith("集体讨论：");
-        row.Paragraph.ShouldContain("还没有集体讨论");
+        row.Paragraph.ShouldContain("尚未集体讨论");
         await story.Discuss();
         (await RowOf(head, story.Case)).Brief.Text("title").ShouldStartWith("处罚决定：");
     }

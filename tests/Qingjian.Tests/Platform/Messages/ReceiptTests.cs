@@ -41,7 +41,7 @@ public abstract class ReceiptTests(HostFixture host) : MessageScenes(host)
         );
         (await Record("阿-2")).ShouldSatisfyAllConditions(
             row => row.GetProperty("state").GetString().ShouldBe("undelivered"),
-            row => row.GetProperty("fault").GetString().ShouldBe("手机没有收到：空号（MK:0001）")
+            row => row.GetProperty("fault").GetString().ShouldBe("手机未收到：空号（MK:0001）")
         );
         using var administrator = await Host.As(Role.SystemAdministrator);
         JsonElement

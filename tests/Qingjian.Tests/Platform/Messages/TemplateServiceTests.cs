@@ -184,14 +184,14 @@ public abstract class TemplateServiceTests(HostFixture host) : MessageScenes(hos
 
     [Theory]
     [InlineData("AliyunSms", 200, """{"Code":"isv.AMOUNT_NOT_ENOUGH","Message":"账户余额不足"}""", "dead", "余额不足")]
-    [InlineData("AliyunSms", 200, """{"Code":"isv.BUSINESS_LIMIT_CONTROL","Message":"触发小时级流控Permits:5"}""", "retrying", "太频繁")]
+    [InlineData("AliyunSms", 200, """{"Code":"isv.BUSINESS_LIMIT_CONTROL","Message":"触发小时级流控Permits:5"}""", "retrying", "过于频繁")]
     [InlineData("AliyunSms", 200, """{"Code":"isv.SOMETHING_NEW","Message":"新的原因"}""", "dead", "新的原因")]
-    [InlineData("AliyunSms", 400, """{"Code":"Throttling.User","Message":"Request was denied due to user flow control."}""", "retrying", "太快")]
+    [InlineData("AliyunSms", 400, """{"Code":"Throttling.User","Message":"Request was denied due to user flow control."}""", "retrying", "过于频繁")]
     [InlineData("AliyunSms", 404, """{"Code":"InvalidAccessKeyId.NotFound","Message":"Specified access key is not found."}""", "dead", "AccessKey 不存在")]
     [InlineData("AliyunSms", 502, "<html>", "retrying", "502")]
     [InlineData("TencentSms", 200, """{"Response":{"Error":{"Code":"AuthFailure.SignatureFailure","Message":"x"}}}""", "dead", "密钥不对")]
     [InlineData("TencentSms", 200, """{"Response":{"Error":{"Code":"InternalError.Timeout","Message":"x"}}}""", "retrying", "出错")]
-    [InlineData("TencentSms", 200, """{"Response":{"Error":{"Code":"RequestLimitExceeded.IPLimitExceeded","Message":"x"}}}""", "retrying", "太快")]
+    [InlineData("TencentSms", 200, """{"Response":{"Error":{"Code":"RequestLimitExceeded.IPLimitExceeded","Message":"x"}}}""", "retrying", "过于频繁")]
     [InlineData(
         "TencentSms",
         200,
@@ -208,7 +208,7 @@ public abstract class TemplateServiceTests(HostFixture host) : MessageScenes(hos
         (await Record(number)).ShouldSatisfyAllConditions(
             row => row.GetProperty("state").GetString().ShouldBe(state),
             row => row.GetProperty("fault").GetString()!.ShouldContain(told),
-            row => row.GetProperty("attempts").GetInt32().ShouldBe(told == "太快" ? 0 : 1)
+            row => row.GetProperty("attempts").GetInt32().ShouldBe(told == "过于频繁" ? 0 : 1)
         );
     }
 

@@ -86,9 +86,9 @@ public abstract class WeComAppTests(HostFixture host) : MessageScenes(host)
     [InlineData("""{"errcode":81013,"errmsg":"user & party & tag all invalid"}""", "dead", 1, "可见范围")]
     [InlineData("""{"errcode":0,"errmsg":"ok","invaliduser":"zhangsan"}""", "dead", 1, "可见范围")]
     [InlineData("""{"errcode":60020,"errmsg":"not allow to access from your ip"}""", "dead", 1, "可信IP")]
-    [InlineData("""{"errcode":45009,"errmsg":"api freq out of limit"}""", "retrying", 0, "太快")]
+    [InlineData("""{"errcode":45009,"errmsg":"api freq out of limit"}""", "retrying", 0, "过于频繁")]
     [InlineData("""{"errcode":-1,"errmsg":"system busy"}""", "retrying", 1, "忙")]
-    [InlineData("<html>", "dead", 1, "没有说明")]
+    [InlineData("<html>", "dead", 1, "未说明")]
     public async Task A_refusal_is_repeated_only_where_that_may_help(string answer, string state, int attempts, string told)
     {
         using var web = new WebReceiver { Answer = (200, answer) };

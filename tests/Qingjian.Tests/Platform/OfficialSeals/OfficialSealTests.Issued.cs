@@ -56,7 +56,7 @@ public abstract partial class OfficialSealTests
         (await seal.Keeper.Take(seal.Path, "try").Code()).ShouldBe("seal-expired");
         await Import(await (province with { Until = 2030 }).Issue()).Done();
         await Certify(story, sm2.Id);
-        (await seal.Keeper.GetStringAsync($"{seal.Path}/condition")).ShouldContain("不在印章的证书列表里");
+        (await seal.Keeper.GetStringAsync($"{seal.Path}/condition")).ShouldContain("不在印章的证书列表中");
         (await seal.Keeper.Take(seal.Path, "try").Code()).ShouldBe("seal-certificate-unlisted");
         (await PublicCheck(story, order, "ofd")).Text("verdict").ShouldBe("whole");
         await story.Leader.Take(seal.Path, "change", new { seal = SealScene.Fields(sm2.Id, seal.KeeperId, story.LeaderId, draw: true) }).Done();

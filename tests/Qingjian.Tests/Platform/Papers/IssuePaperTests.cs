@@ -93,7 +93,7 @@ public sealed class IssuePaperTests(IssuePaperTests.LendingHost host) : IClassFi
             return (missing, work.Created.OfType<Paper>().Single());
         });
 
-        missing!.Message.ShouldBe("《仪器借用单》须写明归还日期，现在还没有填写，请补充后再办理。");
+        missing!.Message.ShouldBe("《仪器借用单》须写明归还日期，目前尚未填写，请补充后再办理。");
         paper.Number.ShouldBe("演环借〔2026〕1号");
         var page = await engineer.GetFromJsonAsync<JsonElement>($"/api/quality-checks/{paper.OwnerId}");
         page.GetProperty("papers").EnumerateArray().Select(link => link.GetProperty("id").GetString()).ShouldBe([paper.Id]);

@@ -137,7 +137,7 @@ public sealed partial class PrintedFacesTests
     [Fact]
     public async Task A_character_that_no_font_has_is_named_and_not_sealed_as_an_empty_box() =>
         Why(PaperSealer.Check(await Printed("no glyph"), Made(await Seal), PapersToSeal.Agency))
-            .Message.ShouldContain("第 1 页有服务器的字体印不出的字“\U0010FF00”");
+            .Message.ShouldContain("第 1 页有服务器的字体无法显示的字“\U0010FF00”");
 
     private async Task<byte[]> Printed(string paper) =>
         Made(await host.Services.GetRequiredService<PdfConverter>().Convert([.. ToSeal.Values], default))[ToSeal.Keys.ToList().IndexOf(paper)];

@@ -78,7 +78,7 @@ public class TemplateTests
     [Fact]
     public void What_is_no_docx_or_unpacks_too_large_is_told_how_to_save_it()
     {
-        Kind.FindFaults([0xD0, 0xCF, 0x11, 0xE0, 0xA1], Now).ShouldHaveSingleItem().ShouldContain(".doc 或者 .wps");
+        Kind.FindFaults([0xD0, 0xCF, 0x11, 0xE0, 0xA1], Now).ShouldHaveSingleItem().ShouldContain(".doc 或 .wps");
         foreach (var file in new byte[][] { [], "{\\rtf1}"u8.ToArray(), BuiltIn[..900], Zip("a.txt", 1) })
             Kind.FindFaults(file, Now).ShouldHaveSingleItem().ShouldContain("另存为");
         Kind.FindFaults(Zip("word/media/a.bmp", 9 << 20), Now).ShouldHaveSingleItem().ShouldContain("8 MB");

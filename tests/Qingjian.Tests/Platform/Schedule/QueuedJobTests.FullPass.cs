@@ -63,7 +63,7 @@ public abstract partial class QueuedJobTests
                 claim = "请求撤销",
             }
         );
-        (await Followed(volume)).ShouldContain("尚未办完");
+        (await Followed(volume)).ShouldContain("尚未办结");
         story.On("2028-11-01");
         (await Followed(risk)).ShouldNotContain("受到环境行政处罚");
     }

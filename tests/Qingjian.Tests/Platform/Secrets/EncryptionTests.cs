@@ -85,7 +85,7 @@ public abstract class EncryptionTests(HostFixture host)
         var faults = (await host.Services.GetRequiredService<CheckIntegrity>().Run(default)).Faults;
         faults
             .Select(fault => $"{fault.Place} {fault.What}")
-            .ShouldBe([$"matters_inspection/{seeded.Id} 封存的笔录的摘要不在存证日志里", $"matters_inspection/{seeded.Id} 封存的笔录与摘要不符"]);
+            .ShouldBe([$"matters_inspection/{seeded.Id} 封存的笔录的校验值不在存证日志中", $"matters_inspection/{seeded.Id} 封存的笔录与校验值不符"]);
     }
 
     [Fact]

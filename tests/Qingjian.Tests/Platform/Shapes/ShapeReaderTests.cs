@@ -49,14 +49,14 @@ public sealed class ShapeReaderTests
                 (With(prj.Replace("6378137", "6378245", StringComparison.Ordinal)), "北京54"),
                 (Declaring("urn:ogc:def:crs:EPSG::4214"), "北京54"),
                 (With(prj.Replace("Gauss_Kruger", "Albers", StringComparison.Ordinal)), "不能换算"),
-                (Zip(("a.shp", shp)), "把同名的 .prj 一起压进去"),
+                (Zip(("a.shp", shp)), "将同名的 .prj 一并压缩"),
                 (Zip(("a.shp", shp[..^20])), "不完整"),
-                (Zip(("a.shp", boasting)), "读不出"),
-                (shp, "压成一个 zip"),
-                ("Rar!"u8.ToArray(), "重新压成 zip"),
-                (Zip(("a.kml", new byte[40 << 20])), "文件太大"),
-                ("<!DOCTYPE kml [<!ENTITY a 'b'>]><kml/>"u8.ToArray(), "读不出"),
-                ([], "读不出"),
+                (Zip(("a.shp", boasting)), "无法识别"),
+                (shp, "压缩为一个 zip"),
+                ("Rar!"u8.ToArray(), "重新压缩为 zip"),
+                (Zip(("a.kml", new byte[40 << 20])), "文件过大"),
+                ("<!DOCTYPE kml [<!ENTITY a 'b'>]><kml/>"u8.ToArray(), "无法识别"),
+                ([], "无法识别"),
             }
         )
         {

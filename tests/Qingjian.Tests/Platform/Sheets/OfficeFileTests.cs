@@ -62,7 +62,7 @@ public sealed class OfficeFileTests
     {
         using var file = PackWord($"<p>{Run("通知")}</p>");
         SheetReader.ReadAll(file).Try(out _, out var why).ShouldBeFalse();
-        why!.Message.ShouldContain("Word文档里没有表格");
+        why!.Message.ShouldContain("Word文档中没有表格");
     }
 
     [Fact]

@@ -120,8 +120,8 @@ public sealed class SigningKeyTests(SigningKeyTests.SigningHost host) : IClassFi
             version = 0L,
         };
         (await Said(request with { device = SoftToken.Module })).ShouldContain("没有配置");
-        (await Said(request with { device = "missing" })).ShouldContain("加载不了");
-        (await Said(request with { secret = "000000" })).ShouldContain("不接受这个 PIN");
+        (await Said(request with { device = "missing" })).ShouldContain("无法加载");
+        (await Said(request with { secret = "000000" })).ShouldContain("不接受该 PIN");
         (await Said(request with { keyName = "" })).ShouldContain("EcdsaP256");
         Value(await Seal("ofd", Value(await Open(await leader.PostAsJsonAsync($"{Keys}/connect", request with { keyName = "EcdsaP256" }).Done()))));
         var key = await leader.PostAsJsonAsync($"{Keys}/connect", request).Done();
@@ -229,7 +229,7 @@ public sealed class SigningKeyTests(SigningKeyTests.SigningHost host) : IClassFi
             )
         );
         var (pdf, ofd) = (Value(await Seal("pdf", key)), Value(await Seal("ofd", key)));
-        (await Check(pdf).Done()).Text("message").ShouldContain("没有它的用印记录");
+        (await Check(pdf).Done()).Text("message").ShouldContain("没有其用印记录");
         var paper = await Record(pdf, ofd);
         var byCode = await anybody.GetStringAsync($"/api/public/papers/check?digest={paper.ContentSha256}&number={Uri.EscapeDataString(paper.Number ?? "")}");
         var stranger = StoredKey.Make(KeyAlgorithm.EcdsaP256);

@@ -29,6 +29,6 @@ public sealed class SqliteLibraryTests
         if (taken)
             Should.NotThrow(() => SqliteLibrary.EnsureFixed(version));
         else
-            Should.Throw<UnfitStoreException>(() => SqliteLibrary.EnsureFixed(version)).Message.ShouldContain($"{version}，这个版本有一个会损坏数据库的错误");
+            Should.Throw<UnfitStoreException>(() => SqliteLibrary.EnsureFixed(version)).Message.ShouldContain($"{version}，该版本有一个会损坏数据库的错误");
     }
 }

@@ -39,7 +39,7 @@ public abstract class StoredTextTests(HostFixture host)
         static async Task Refused(Task<HttpResponseMessage> call)
         {
             var (status, problem) = await call.Refused();
-            (status, problem.Text("title")[..14]).ShouldBe((400, "提交的内容里有不能保存的控制"));
+            (status, problem.Text("title")[..14]).ShouldBe((400, "提交的内容中有不能保存的控制"));
         }
     }
 

@@ -22,11 +22,11 @@ public sealed class CameraLineTests
         (await line.CheckReachable($"rtsp://{film.Address}/live", default)).ShouldBe("");
         (await line.CheckReachable($"http://{page.Address}/live", default)).ShouldBe("");
         (await line.CheckReachable($"rtsp://{page.Address}/live", default)).ShouldBe("对方不是视频服务");
-        (await line.CheckReachable($"https://{page.Address}/live", default)).ShouldStartWith("建立不了加密连接");
+        (await line.CheckReachable($"https://{page.Address}/live", default)).ShouldStartWith("无法建立加密连接");
         film.Silent = true;
-        (await line.CheckReachable($"rtsp://{film.Address}/live", default)).ShouldBe("3秒内没有应答");
+        (await line.CheckReachable($"rtsp://{film.Address}/live", default)).ShouldBe("3秒内未应答");
         page.Dispose();
-        (await line.CheckReachable($"http://{page.Address}/live", default)).ShouldBe("连接不上");
+        (await line.CheckReachable($"http://{page.Address}/live", default)).ShouldBe("无法连接");
     }
 
     [Fact]
@@ -81,7 +81,7 @@ public sealed class CameraLineTests
         var line = Line("127.0.0.1", clock);
         using var camera = MockCamera.Rtsp("H264", "secret");
         for (var look = 0; look < 12; look++, clock.Advance(TimeSpan.FromMinutes(5)))
-            (await line.Probe($"rtsp://{camera.Address}/live", new("1", "admin", "wrong", false), default)).Fault.ShouldBe("需要账号：账号或者密码不对");
+            (await line.Probe($"rtsp://{camera.Address}/live", new("1", "admin", "wrong", false), default)).Fault.ShouldBe("需要账号：账号或密码不正确");
         camera.Logins.Count.ShouldBe(2);
     }
 

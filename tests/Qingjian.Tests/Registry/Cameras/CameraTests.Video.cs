@@ -59,7 +59,7 @@ public abstract partial class CameraTests
                         }
                     )
                     .Done();
-                (await Check(engineer, firm, id)).Text("detail").ShouldStartWith("地址改过");
+                (await Check(engineer, firm, id)).Text("detail").ShouldStartWith("地址已修改");
                 (await engineer.PostAsync($"/api/cameras/{id}/picture", null).Code()).ShouldBe("camera-needs-account");
                 (await engineer.SetPassword([row], Password).Code()).ShouldBe("camera-changed");
             }
@@ -78,7 +78,7 @@ public abstract partial class CameraTests
             var id = await engineer.NewCamera(firm, "球机", null, $"https://{camera.Address}/1.jpg");
             var other = await engineer.NewCamera(firm, "枪机", null, $"https://{camera.Address}/2.jpg");
             await engineer.SetPassword([await Check(engineer, firm, id)], Password).Done();
-            (await Detail(id)).ShouldEndWith("请点“信任证书”");
+            (await Detail(id)).ShouldEndWith("请点击“信任证书”");
             (await Shown()).ShouldBe([first]);
             camera.Logins.ShouldBeEmpty();
             (await Trust(elsewhere, first).Code(), await elsewhere.GetAsync($"/api/cameras/{id}/certificates").Code()).ShouldBe(("not-found", "not-found"));
@@ -93,7 +93,7 @@ public abstract partial class CameraTests
 
             camera.NewCertificate();
             camera.Logins.Clear();
-            (await Picture().Refused()).Problem.Text("title").ShouldStartWith("对方换了证书");
+            (await Picture().Refused()).Problem.Text("title").ShouldStartWith("对方已更换证书");
             camera.Logins.ShouldBeEmpty();
             await Trust(engineer, await Shown()).Done();
             await Picture().Done();
@@ -124,7 +124,7 @@ public abstract partial class CameraTests
             platform.Logins.Count.ShouldBe(1);
             (await engineer.Read($"/api/cameras?enterpriseId={firm}")).GetProperty("counts").GetProperty("all").GetInt32().ShouldBe(count);
             (await engineer.SetPassword(rows, Password).Done()).GetProperty("count").GetInt32().ShouldBe(count);
-            (await Check(engineer, firm, rows[3].Id())).Text("detail").ShouldStartWith("画面未检查：服务器没有安装 ffmpeg");
+            (await Check(engineer, firm, rows[3].Id())).Text("detail").ShouldStartWith("画面未检查：服务器未安装 ffmpeg");
         });
 
     [Fact]
@@ -212,7 +212,7 @@ public abstract partial class CameraTests
         media.Down = true;
         var clip = (await Clips()).ShouldHaveSingleItem();
         clip.GetProperty("fromAt").GetDateTimeOffset().ShouldBeInRange(At(8, 9), At(8, 19));
-        clip.Text("remark").ShouldStartWith("还没有截取");
+        clip.Text("remark").ShouldStartWith("尚未截取");
 
         media.Down = false;
         media.Recorded.Add(new(At(8, 14), At(8, 15)));
@@ -296,7 +296,7 @@ public abstract partial class CameraTests
                 }
             )
             .Done();
-        (await engineer.CamerasOf(kiln.EnterpriseId)).Single().Text("recording").ShouldStartWith("地址改过");
+        (await engineer.CamerasOf(kiln.EnterpriseId)).Single().Text("recording").ShouldStartWith("地址已修改");
         (await Keep(At(14, 0)).Code()).ShouldBe("camera-not-recorded");
         await engineer.StartRecording(id);
         await Keep(At(14, 0)).Done();

@@ -37,14 +37,14 @@ public abstract partial class CameraTests(HostFixture host) : IAsyncLifetime
         (await Look(firm)).ShouldBe(("", "2026-11-20"));
         camera.Silent = true;
         host.Clock.SetBeijing(2026, 11, 22, 10);
-        (await Look(firm)).ShouldBe(("3秒内没有应答", "2026-11-22"));
+        (await Look(firm)).ShouldBe(("3秒内未应答", "2026-11-22"));
         camera.Dispose();
         host.Clock.SetBeijing(2026, 11, 23, 10);
-        (await Look(firm)).ShouldBe(("连接不上", "2026-11-22"));
+        (await Look(firm)).ShouldBe(("无法连接", "2026-11-22"));
 
         using var reader = await host.Engineer();
         var silent = await reader.GetAsync($"/api/entries?state=silent&enterpriseId={firm}").Done();
-        silent.GetProperty("items").EnumerateArray().Single().Text("summary").ShouldStartWith("自2026年11月22日10:00起没有应答（连接不上）");
+        silent.GetProperty("items").EnumerateArray().Single().Text("summary").ShouldStartWith("自2026年11月22日10:00起未应答（无法连接）");
         host.Clock.SetBeijing(2026, 11, 18, 10);
     }
 

@@ -31,7 +31,7 @@ public abstract class CreditTests(HostFixture host)
         using (var early = await host.Engineer())
             (await early.PostAsJsonAsync("/api/credit-ratings", new { year = 2026, enterpriseId = story.EnterpriseId }).Refused())
                 .Problem.Text("title")
-                .ShouldContain("2026年还没有结束");
+                .ShouldContain("2026年尚未结束");
         host.Clock.SetBeijing(2027, 1, 4);
         using var engineer = await host.Engineer();
         using var lead = await host.As(Role.EnforcementLead, "611000");

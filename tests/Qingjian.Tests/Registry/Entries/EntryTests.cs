@@ -136,7 +136,7 @@ public abstract class EntryTests(HostFixture host)
             .ShouldBe(20);
         (await engineer.GetAsync($"/api/sources/{id}/history?on=2026-09-10").Done()).GetArrayLength().ShouldBe(4);
         var (status, why) = await engineer.GetAsync($"/api/sources/{id}?on=2026-08-31").Refused();
-        (status, why.Text("title")).ShouldBe((422, "2026年8月31日还没有登记，请选择晚一些的日期。"));
+        (status, why.Text("title")).ShouldBe((422, "2026年8月31日尚未登记，请选择较晚的日期。"));
 
         async Task<string> Fuel(string on) =>
             (await engineer.GetAsync($"/api/sources/{id}/entries{on}").Done()).EnumerateArray().Single().GetProperty("answers").Text("fuel");
@@ -178,7 +178,7 @@ public abstract class EntryTests(HostFixture host)
             )
             .Refused();
         var errors = problem.GetProperty("errors");
-        errors.GetProperty("code")[0].GetString().ShouldBe("设施编号“1号”不合格式，应像MF0101。");
+        errors.GetProperty("code")[0].GetString().ShouldBe("设施编号“1号”不符合格式，应像MF0101。");
         errors.GetProperty("output")[0].GetString().ShouldBe("“十吨”不是数字。");
         errors.GetProperty("fuel")[0].GetString()!.ShouldStartWith("燃料“柴”不在选项中");
     }
@@ -235,7 +235,7 @@ public abstract class EntryTests(HostFixture host)
             "entry-hazardous-waste",
             "企业名称,废物代码,废物名称,年产生量（t）,来源\n危废清单厂,772-002-18,飞灰,1200,固体废物平台\n危废清单厂,7720018,飞灰,1,\n"
         );
-        Lists.Faults(batch).ShouldBe(["行3 废物代码：废物代码“7720018”不合格式，应像772-002-18。"]);
+        Lists.Faults(batch).ShouldBe(["行3 废物代码：废物代码“7720018”不符合格式，应像772-002-18。"]);
         (await engineer.TakeIn(batch)).GetProperty("taken").GetInt32().ShouldBe(1);
 
         var changed = await Lists.AsPage(
@@ -295,7 +295,7 @@ public abstract class EntryTests(HostFixture host)
         Lists
             .Faults(await Lists.AsPage(engineer, "entry-contact", "企业,姓名,职责,电话\n联系清单厂,王宁,值班,139****0001\n"))
             .ShouldHaveSingleItem()
-            .ShouldContain("不像电话号码");
+            .ShouldContain("格式不正确");
     }
 
     [Fact]

@@ -39,7 +39,7 @@ public abstract class GridBorderTests(HostFixture host)
         foreach (
             var (shape, word) in new (object, string)[]
             {
-                (new { type = "Point", coordinates = new[] { 109.9, 33.8 } }, "没有找到封闭的边界"),
+                (new { type = "Point", coordinates = new[] { 109.9, 33.8 } }, "未找到封闭的边界"),
                 (new { type = "Polygon", coordinates = "x" }, "不是GeoJSON的面"),
                 (new { type = "Polygon", coordinates = new[] { new[] { new[] { 33.8, 109.9 }, [33.9, 109.9], [33.9, 110], [33.8, 109.9] } } }, "先经度后纬度"),
                 (Square(108.9, 34.2, 109, 34.3), "不在"),

@@ -120,9 +120,9 @@ public abstract class ImportTests(HostFixture host)
     }
 
     [Theory]
-    [InlineData("名字,代码\n甲,乙\n", "没有找到表头")]
+    [InlineData("名字,代码\n甲,乙\n", "未找到表头")]
     [InlineData("区划代码,统一社会信用代码,行业代码\n甲,乙,丙\n", "缺少必填列：企业名称")]
-    [InlineData("企业名称,企业名称,区划代码,行业代码\n甲,乙,丙,丁\n", "列重复了：企业名称")]
+    [InlineData("企业名称,企业名称,区划代码,行业代码\n甲,乙,丙,丁\n", "列重复：企业名称")]
     [InlineData("企业名称,区划代码,行业代码\n", "没有数据行")]
     public async Task Wrong_columns_are_said_before_any_row_is_read(string content, string said)
     {
@@ -154,7 +154,7 @@ public abstract class ImportTests(HostFixture host)
 
         (await Code("[{\"at\":0,\"column\":\"企业名称\"},{\"at\":1,\"column\":\"企业名称\"}]")).ShouldContain("企业名称（A列“厂名”、B列“代码”）");
         (await Code("[{\"at\":0,\"column\":\"厂长\"}]")).ShouldContain("第2行A列“厂名”对应的“厂长”不是模板的列");
-        (await Code("[{\"at\":3,\"column\":\"行业代码\"}]")).ShouldContain("第2行的表头缺少必填列：企业名称。不认识的列：A列“厂名”、B列“代码”");
+        (await Code("[{\"at\":3,\"column\":\"行业代码\"}]")).ShouldContain("第2行的表头缺少必填列：企业名称。无法识别的列：A列“厂名”、B列“代码”");
         (await Code("不是对应")).ShouldContain("不能读取");
 
         var mapping =

@@ -81,7 +81,7 @@ public sealed class InputFormTests(SqliteHost host) : IClassFixture<SqliteHost>,
     [InlineData("enterprises-code-became-number.csv", "统一社会信用代码", "末几位已经丢失")]
     [InlineData("enterprises-code-became-number.xlsx", "统一社会信用代码", "末几位已经丢失")]
     [InlineData("enterprises-error-cell.xlsx", "地址", "#N/A")]
-    [InlineData("limits-ph-became-date.xlsx", "限值上限", "变成了日期")]
+    [InlineData("limits-ph-became-date.xlsx", "限值上限", "转换为日期")]
     public async Task What_an_office_program_spoilt_comes_back_with_the_cause_alone(string file, string column, string said)
     {
         using var engineer = await host.Engineer();

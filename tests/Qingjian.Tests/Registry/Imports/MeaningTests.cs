@@ -94,7 +94,7 @@ public sealed class MeaningTests(SqliteHost host) : IClassFixture<SqliteHost>, I
         Stored("2025/5/6 9:00", cells => cells.Moment("列")).ShouldBeNull();
         Stored("1,200.0", cells => cells.Number("列")).ShouldBeNull();
         ImportTally.IsToCheck(Read("", cells => cells.ReportFilled("列", "在产"))).ShouldBeFalse();
-        ImportTally.IsToCheck(Read("", cells => cells.ReportFilled("列", "废水", "没有填写，按名称判断。"))).ShouldBeTrue();
+        ImportTally.IsToCheck(Read("", cells => cells.ReportFilled("列", "废水", "未填写，按名称判断。"))).ShouldBeTrue();
         Read("1.39E+10", cells => cells.Text("列")).Faults.ShouldHaveSingleItem().Message.ShouldContain("末几位已经丢失");
     }
 
@@ -234,7 +234,7 @@ public sealed class MeaningTests(SqliteHost host) : IClassFixture<SqliteHost>, I
         exported.ShouldContain("不限产〔停止使用国四及以下货车运输〕,限产50%〔2条生产线停产1条〕,停产〔涉气工序停产〕");
         (await Lists.AsPage(engineer, "emission-cuts", exported)).GetProperty("rows")[0].GetProperty("changes").GetArrayLength().ShouldBe(0);
         var vague = await Lists.AsPage(engineer, "emission-cuts", list.Replace("2条生产线停产1条", "1#生产线停产", StringComparison.Ordinal), changes: true);
-        Lists.Faults(vague).ShouldHaveSingleItem().ShouldContain("看不出全厂压减多少");
+        Lists.Faults(vague).ShouldHaveSingleItem().ShouldContain("无法确定全厂压减比例");
     }
 
     [Fact]

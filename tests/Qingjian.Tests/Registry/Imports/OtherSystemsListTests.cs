@@ -78,7 +78,7 @@ public sealed class OtherSystemsListTests(SqliteHost host) : IClassFixture<Sqlit
         await Take("vehicles", "车牌号,车牌颜色,检测日期,检测结果\n陕H55001,蓝色,2026-06-07,合格");
         (await Vehicles("陕H55001")).ShouldBe(["陕H55001 False", "陕H55001（小型汽车） True"]);
         var unsaid = await Lists.AsPage(engineer, "vehicles", "车牌号,检测日期,检测结果\n陕H55001,2026-07-01,合格");
-        Lists.Faults(unsaid).ShouldHaveSingleItem().ShouldContain("大型汽车、小型汽车几种号牌");
+        Lists.Faults(unsaid).ShouldHaveSingleItem().ShouldContain("大型汽车、小型汽车等多种号牌");
 
         await engineer
             .PostAsJsonAsync(

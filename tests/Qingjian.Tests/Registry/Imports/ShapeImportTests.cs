@@ -64,7 +64,7 @@ public abstract class ShapeImportTests(HostFixture host)
         var fileId = await Upload(officer, Encoding.UTF8.GetBytes(file));
         var proposed = await officer.PostAsJsonAsync("/api/surveys/preview", new { fileId, datum = "cgcs2000" }).Done();
         proposed.Each("columns", "use").ShouldBe(["time", "unread", "unread", "unread", "unread"]);
-        proposed.Text("fault").ShouldContain("指定是哪两列");
+        proposed.Text("fault").ShouldContain("指定对应的两列");
 
         object[] columns = [.. "time longitude latitude unread factor".Split(' ').Select((use, at) => new { at, use })];
         var track = (
@@ -80,7 +80,7 @@ public abstract class ShapeImportTests(HostFixture host)
                 )
                 .Done()
         ).GetProperty("track");
-        (track.GetProperty("metres").GetInt32(), track.GetProperty("notes")[0].ToString()).ShouldBe((36, "没有读入的列：泵流量。"));
+        (track.GetProperty("metres").GetInt32(), track.GetProperty("notes")[0].ToString()).ShouldBe((36, "未读取的列：泵流量。"));
         (await officer.Read(await Enter(officer, fileId, columns))).GetProperty("thing").Text("factors").ShouldBe("温室气体");
     }
 

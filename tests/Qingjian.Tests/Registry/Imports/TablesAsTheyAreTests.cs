@@ -87,7 +87,7 @@ public sealed class TablesAsTheyAreTests(SqliteHost host) : IClassFixture<Sqlite
 
         Lists.Faults(await Send(samples.Engineer)).ShouldAllBe(fault => fault.Contains("请由执法机构负责人导入"));
         var unnamed = await Lists.AsPage(samples.Lead, "listings", "企业名称,依据文件\n守法一厂,通知");
-        Lists.Faults(unnamed).ShouldHaveSingleItem().ShouldContain("看不出是哪一种名单");
+        Lists.Faults(unnamed).ShouldHaveSingleItem().ShouldContain("无法判断名单");
         var batch = await Send(samples.Lead);
         Lists.Faults(batch).ShouldHaveSingleItem().ShouldContain("不符合监督执法正面清单的条件");
         await samples.Lead.TakeIn(batch);

@@ -148,7 +148,7 @@ public abstract class UndoImportTests(HostFixture host)
         var (lead, engineer) = ((await Of(host)).Lead, (await Of(host)).Engineer);
         await Import(engineer, "enterprises", "企业名称,区划代码,地址,行业代码,无代码\n名单撤销厂,611002,南路9号,3011,是");
         var yearly = await Import(engineer, "listings", "企业名称,名录类别,年度,依据文件\n名单撤销厂,水环境,2026,通知");
-        Kept(await Undo(lead, yearly)).ShouldHaveSingleItem().ShouldContain("请由监管科室或者监控中心撤销");
+        Kept(await Undo(lead, yearly)).ShouldHaveSingleItem().ShouldContain("请由监管科室或监控中心撤销");
         Count(await Undo(engineer, yearly), "removedRows").ShouldBe(1);
         var positive = await Import(lead, "listings", "企业名称,名单,依据文件\n名单撤销厂,监督执法正面清单,通知");
         Kept(await Undo(engineer, positive)).ShouldHaveSingleItem().ShouldContain("请由执法机构负责人撤销");

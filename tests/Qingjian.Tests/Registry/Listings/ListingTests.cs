@@ -102,7 +102,7 @@ public abstract class ListingTests(HostFixture host)
 
         var batch = await Year(list, 2026);
         (batch.GetProperty("good").GetInt32(), batch.GetProperty("bad").GetInt32()).ShouldBe((2, 2), batch.ToString());
-        Lists.Faults(batch)[0].ShouldBe("行4 企业名称：管辖范围内没有登记“年度丙厂”，请先登记企业，或者核对代码和名称。");
+        Lists.Faults(batch)[0].ShouldBe("行4 企业名称：管辖范围内未登记“年度丙厂”，请先登记企业，或核对代码和名称。");
         Lists.Faults(batch)[1].ShouldContain("不同，请核对");
         await engineer.TakeIn(batch);
         (await Standing(coded)).ShouldBe([("水环境", 2026, "listed", "2027-03-31"), ("大气环境", 2026, "listed", "2027-03-31")], ignoreOrder: true);

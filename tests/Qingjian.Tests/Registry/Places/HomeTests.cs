@@ -40,7 +40,7 @@ public abstract class HomeTests(HostFixture host)
             [.. (await admin.Read($"/api/divisions/tree{query}")).EnumerateArray().Select(root => root.Text("code"))];
 
         (await Known()).ShouldBe((null, null));
-        (await Step()).Lacks.ShouldHaveSingleItem().Title.ShouldBe("还没有选定行政区划");
+        (await Step()).Lacks.ShouldHaveSingleItem().Title.ShouldBe("尚未选定行政区划");
         await Register("银川市生态环境局", "bureau", "640100");
         (await Known()).ShouldBe(("640100", "银川市生态环境局"));
         await Register("吴忠市生态环境局", "bureau", "640300");
@@ -57,7 +57,7 @@ public abstract class HomeTests(HostFixture host)
         (await admin.PutAsJsonAsync("/api/place", new { division = "640100", version = 0 }).Refused()).Status.ShouldBe(409);
         await admin.PutAsJsonAsync("/api/place", new { division = "640100", version = 1 }).Done();
         (await admin.Read("/api/place")).Text("name").ShouldBe("宁夏回族自治区银川市");
-        (await Step()).Lacks.ShouldAllBe(lack => lack.Stops == null && lack.Title != "还没有选定行政区划");
+        (await Step()).Lacks.ShouldAllBe(lack => lack.Stops == null && lack.Title != "尚未选定行政区划");
         using var ofCounty = await host.As(Role.SecurityAdministrator, "640121");
         (await ofCounty.PutAsJsonAsync("/api/place", new { division = "640121", version = 2 }).Code()).ShouldBe("home-beyond");
     }

@@ -57,7 +57,7 @@ public sealed class TiandituBorderTests : IClassFixture<TiandituHost>, IDisposab
         asked[0].ShouldBe("/v2/administrative?keyword=156640202&childLevel=0&extensions=true&tk=our-key");
         preview.Each("shapes", "division").ShouldBe(["640202", "640205"]);
         (preview.GetProperty("asksDatum").GetBoolean(), preview.GetProperty("notes")[0].GetString()).ShouldBe(
-            (false, "天地图没有给出平罗县的边界，可以另用文件导入。")
+            (false, "天地图未返回平罗县的边界，可以另用文件导入。")
         );
         await OwnBorderTests.Store(admin, ("640202", preview.GetProperty("shapes")[0])).Done();
         host.Services.GetRequiredService<IDivisions>().Locate(106.4, 39.01).ShouldBe("640202");

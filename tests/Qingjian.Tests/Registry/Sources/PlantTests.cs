@@ -161,7 +161,7 @@ public abstract class PlantTests(HostFixture host)
             "monitors",
             "企业代码或名称,设备标识MN,设备名称,排放口编号\n河东电厂,611002HEDONG000000000001,水,DW001\n河东电厂,611002HEDONG000000000002,气,DA003\n河东电厂,611002HEDONG000000000003,备用,\n"
         );
-        Lists.Faults(loggers).ShouldHaveSingleItem().ShouldContain("或者填写排放口编号");
+        Lists.Faults(loggers).ShouldHaveSingleItem().ShouldContain("或填写排放口编号");
         (await engineer.TakeIn(loggers)).GetProperty("taken").GetInt32().ShouldBe(2);
     }
 
@@ -176,7 +176,7 @@ public abstract class PlantTests(HostFixture host)
             $"{Head}错码甲厂,91640205750828907P,{code}001P,611002,4411,,,\n错码乙厂,91640205750828907P,,611002,4411,,,\n"
         );
         var faults = Lists.Faults(list);
-        faults.ShouldAllBe(fault => fault.Contains("写错了") && !fault.Contains("应为"));
+        faults.ShouldAllBe(fault => fault.Contains("有误") && !fault.Contains("应为"));
         faults.Select(fault => fault.Contains(code, StringComparison.Ordinal)).ShouldBe([true, false]);
     }
 
@@ -189,7 +189,7 @@ public abstract class PlantTests(HostFixture host)
         var notes = batch.GetProperty("rows").EnumerateArray().Select(row => string.Concat(row.Each("notes", "message"))).ToList();
         notes[0].ShouldContain("已按坐标定为商洛市商南县");
         notes[1].ShouldContain("已按地址定为商洛市丹凤县");
-        notes[2].ShouldContain("只写到商洛市");
+        notes[2].ShouldContain("仅填写到商洛市");
         await engineer.TakeIn(batch);
 
         var later = await Lists.AsPage(engineer, "enterprises", $"{Head}按地址厂,,,商洛市,3011,,,\n", changes: true);

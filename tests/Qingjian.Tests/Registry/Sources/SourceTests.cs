@@ -145,7 +145,7 @@ public abstract class SourceTests(HostFixture host)
             .Refused();
         status.ShouldBe(422);
         var errors = problem.GetProperty("errors");
-        errors.GetProperty("creditCode")[0].GetString()!.ShouldContain("写错了");
+        errors.GetProperty("creditCode")[0].GetString()!.ShouldContain("有误");
         errors.GetProperty("longitude")[0].GetString()!.ShouldContain("商南县");
     }
 

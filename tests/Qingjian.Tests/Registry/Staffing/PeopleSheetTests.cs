@@ -31,7 +31,7 @@ public abstract class PeopleSheetTests(HostFixture host)
         sheet.GetProperty("unstaffed").GetArrayLength().ShouldBe(0);
         sheet = await bureau.Correct(sheet, "单位", "城关分局", 8);
         Bureau.Said(sheet, 8, "doubt").ShouldContain("只管城关分局的辖区");
-        sheet.GetProperty("unstaffed").EnumerateArray().Single().GetString().ShouldStartWith("还没有审计管理员");
+        sheet.GetProperty("unstaffed").EnumerateArray().Single().GetString().ShouldStartWith("尚无审计管理员");
         (await bureau.Security.Read("/api/people")).GetProperty("total").GetInt32().ShouldBe(0);
 
         var slips = (await bureau.Take(sheet)).GetProperty("slips").EnumerateArray().ToDictionary(slip => slip.Text("name"));
@@ -80,7 +80,7 @@ public abstract class PeopleSheetTests(HostFixture host)
         Bureau.Branch(await bureau.Security.Read(Bureau.Sheet)).GetProperty("lastDay").ValueKind.ShouldBe(JsonValueKind.Null);
 
         var strangers = await bureau.Upload("贺强,市局,科员,执法人员,,,,", $"白宇,市局,科员,执法人员,{bureau.County}002,2030-01-01,,");
-        Bureau.Said(strangers, 2, "fault").ShouldContain("名录里已有城关分局的贺强");
+        Bureau.Said(strangers, 2, "fault").ShouldContain("名录中已有城关分局的贺强");
         Bureau.Said(strangers, 3, "fault").ShouldContain("已经登记给城关分局的田甜");
         await bureau.Take(await bureau.Correct(strangers, "同名", "另一人", 2));
         (await bureau.Security.Read("/api/people")).GetProperty("total").GetInt32().ShouldBe(6);
@@ -109,7 +109,7 @@ public abstract class PeopleSheetTests(HostFixture host)
             "第4行、第5行的执法证号都是6403001",
             "执法证号都是",
             "“河西分局”",
-            "“科长”是哪个岗位",
+            "“科长”对应的岗位",
             "三员分立",
             "三员分立",
         ];

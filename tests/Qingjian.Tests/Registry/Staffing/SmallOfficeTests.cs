@@ -154,7 +154,7 @@ public abstract class SmallOfficeTests(HostFixture host)
     private async Task NoWayRound(Bureau office, HttpClient head)
     {
         var keeper = office.Security;
-        Bureau.Said(await office.Upload("叶青,,法制员,局领导,,,,"), 2, "fault").ShouldContain("自己不能做管理员");
+        Bureau.Said(await office.Upload("叶青,,法制员,局领导,,,,"), 2, "fault").ShouldContain("本人不能担任管理员");
 
         var sheet = await office.Correct(await office.Upload("叶 青,,科员,案件审查,,,yeq2,"), "同名", "另一人", 2);
         Bureau.Said(sheet, 2, "doubt").ShouldContain("与您同名");

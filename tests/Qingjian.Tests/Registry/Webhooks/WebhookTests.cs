@@ -232,7 +232,7 @@ public abstract class WebhookTests(HostFixture host) : IAsyncLifetime
         web.Headers["Location"] = elsewhere.Address;
         var hook = await Subscribe(web, "611023", "verdict");
         await Happens("611023", "a");
-        (await Log(hook)).Single().Text("outcome").ShouldContain("转到别处");
+        (await Log(hook)).Single().Text("outcome").ShouldContain("转到其他地址");
         elsewhere.Calls.ShouldBeEmpty();
 
         (web.Answer, web.Headers["Retry-After"]) = ((429, ""), "600");

@@ -69,7 +69,7 @@ public abstract class ModelUnitTests(HostFixture host)
         var sheet = await city.GetAsync($"{review}/sheet").Done();
         new[] { "A2", "B1", "B3" }
             .Select(code => Reading(sheet, code).Text("words"))
-            .ShouldBe(["核定编制5名，在编4人", "在岗执法人员4人，持证3人", "没有登记学历"]);
+            .ShouldBe(["核定编制5名，在编4人", "在岗执法人员4人，持证3人", "未登记学历"]);
         Reading(sheet, "A2").GetProperty("suggested").GetInt32().ShouldBe(6);
         (await city.GetAsync($"/api{Reading(sheet, "B1").Text("path")}").Done()).GetProperty("total").GetInt32().ShouldBe(3);
         Reading(sheet, "C1").GetProperty("percent").GetInt32().ShouldBe(0);

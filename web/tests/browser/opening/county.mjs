@@ -97,7 +97,7 @@ export async function openCounty(desk, { slips }) {
   await lead.locator('main a[href="/opening"]').first().click()
   await expectText(lead, '能办一般案件', '待局领导批准', '集体讨论还缺一人')
   await picture(lead, 'county/05-guide')
-  await lead.getByRole('link', { name: '还没有企业名单' }).click()
+  await lead.getByRole('link', { name: '尚无企业名单' }).click()
   await lead.locator('.import input[type=file]').setInputFiles(firms)
   await confirmColumns(lead, lead.getByRole('region', { name: '检查结果' }))
   await picture(lead, 'county/06-firms')

@@ -152,7 +152,7 @@ async function importExports() {
   await visit(page, '/readings/import')
   await picture(page, 'exports/01-empty')
   await page.locator('main input[type=file]').first().setInputFiles(sheets.dailyReport(1))
-  await expectText(page, '2 个小时值超标', '2 个问题要您定', '氮氧化物超标 0.3 倍', '按正常算，其中 1 个值超标', '停运，不当作0', '与读到的各行相符')
+  await expectText(page, '2 个小时值超标', '2 个问题要您定', '氮氧化物超标 0.3 倍', '按正常算，其中 1 个值超标', '停运，不当作0', '与已读取的各行相符')
   await picture(page, 'exports/02-reading')
   await page.setViewportSize({ width: 390, height: 844 })
   await picture(page, 'exports/03-phone')
@@ -255,7 +255,7 @@ async function investigate() {
 
 async function notify() {
   const page = await fromInbox(await desk(first), shortFirm, '事先告知书')
-  await expectText(page, '当事人的法定代表人还没有填写')
+  await expectText(page, '当事人的法定代表人尚未填写')
   await picture(page, 'opening/14-party-lacks')
   await doAct(page, '补正当事人信息', async () => {
     await fill(page, '法定代表人', '马国梁')

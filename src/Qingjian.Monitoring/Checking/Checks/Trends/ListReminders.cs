@@ -78,7 +78,7 @@ internal static class ListReminders
         ["limitName"] = new("限值依据", 36),
         ["seenAt"] = new("企业查看时间") { EmptyText = "未查看" },
         ["seenBy"] = new("查看人", 12) { EmptyText = "未查看" },
-        ["exceeded"] = new("当日之后是否超标", r => r.Exceeded ? new ColouredLabel("超标", Tone.Bad) : new ColouredLabel("没有超标", Tone.Good), 15)
+        ["exceeded"] = new("当日之后是否超标", r => r.Exceeded ? new ColouredLabel("超标", Tone.Bad) : new ColouredLabel("未超标", Tone.Good), 15)
         {
             FormatAs = CellKind.State,
         },
@@ -94,7 +94,7 @@ internal static class ListReminders
     private static async Task<Refusal?> MarkSeen([ById<MonitoringDb>] TrendReminder reminder, MonitoringDb db, LiveSignals live, CancellationToken ct)
     {
         if (reminder.SeenAt is { } seen)
-            return Refusal.Of("reminder-seen", $"这条提醒已于{BeijingTime.ClockOf(seen):M月d日HH:mm}由{reminder.SeenBy}查看，不需要再次确认。");
+            return Refusal.Of("reminder-seen", $"该条提醒已于{BeijingTime.ClockOf(seen):M月d日HH:mm}由{reminder.SeenBy}查看，无需再次确认。");
         (reminder.SeenAt, reminder.SeenBy) = (db.Now, db.Caller.Name);
         await db.Commit(new AuditRecord("trend.seen", "reminder", reminder.Id, $"查看苗头提醒 {reminder.EnterpriseName} {reminder.FactorName}"), ct);
         live.RaiseFor(db, "reminders", "inbox");

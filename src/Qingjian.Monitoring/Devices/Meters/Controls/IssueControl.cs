@@ -45,13 +45,13 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
         if (request.Kind == ControlKind.CardCorrection)
             return Refusal.OfField("control-kind", "kind", "黄红牌整改的停限产在黄红牌页面随“责令整改”一起下达。");
         if ((request.Kind == ControlKind.HeavyPollution) != (request.Level is not null))
-            return Refusal.OfField("control-level", "level", "重污染天气应急要写明预警级别，其他类别不写。");
+            return Refusal.OfField("control-level", "level", "重污染天气应急须填写预警级别，其他类别无需填写。");
         if (request.Measure == ControlMeasure.Limit && request.LimitShare is not (> 0 and < 1))
-            return Refusal.OfField("control-limit", "limitShare", "限产要写明允许生产负荷，大于0、小于100%。");
+            return Refusal.OfField("control-limit", "limitShare", "限产须填写允许生产负荷，大于0、小于100%。");
         if (request.ToAt <= request.FromAt)
-            return Refusal.OfField("control-time", "toAt", "结束时间要晚于开始时间。");
+            return Refusal.OfField("control-time", "toAt", "结束时间须晚于开始时间。");
         if (longestDays is { } max && request.ToAt - request.FromAt > TimeSpan.FromDays(max))
-            return Refusal.OfField("control-time", "toAt", $"一道指令最长{max}天，更长的请分次下达。");
+            return Refusal.OfField("control-time", "toAt", $"每条指令最长{max}天，如超出，请分次下达。");
         return FormFields.Validate(request);
     }
 
@@ -62,7 +62,7 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
             return fault;
         var namedEnterprises = await sources.LoadEnterprises([.. request.EnterpriseIds.Distinct()], ct);
         if (namedEnterprises.Count != request.EnterpriseIds.Distinct().Count())
-            return Refusal.OfField("enterprise-unknown", "enterpriseIds", "有企业不存在或者不在您的辖区，请从列表中选择。");
+            return Refusal.OfField("enterprise-unknown", "enterpriseIds", "部分企业不存在或不在您的辖区，请从列表中选择。");
         var meteredPlants = await db.Set<MeterPoint>()
             .AsNoTracking()
             .Where(meter => meter.Kind == MeterKind.Production && meter.RetiredAt == null)
@@ -81,7 +81,7 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
         foreach (var each in namedEnterprises.Values)
             targets[each.Id] = (each.Name, each.Division);
         if (targets.Count == 0)
-            return Refusal.OfField("control-nobody", "areas", "所选区域内没有安装生产用电监控的企业，也没有点名企业；请选择企业，或者先登记用电监控点。");
+            return Refusal.OfField("control-nobody", "areas", "所选区域内没有安装生产用电监控的企业，也未指定企业；请选择企业，或先登记用电监控点。");
 
         return await Issue(request, cardId: null, targets, (db.Caller.Name, db.Caller.Division), ct);
     }
@@ -217,12 +217,12 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
         if (await ReadControl.QueryVisible(db).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } order)
             return Refusal.NotFound;
         if (!order.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal))
-            return Refusal.Of("control-foreign", "这道指令由上级下达，只能由下达机关解除。").WithStatus(StatusCodes.Status409Conflict);
+            return Refusal.Of("control-foreign", "该指令由上级下达，只能由下达机关解除。").WithStatus(StatusCodes.Status409Conflict);
         db.ExpectVersion(order, request.Version);
         if (FormFields.Validate(request) is { } invalid)
             return invalid;
         if (order.LiftedAt is not null || order.ToAt <= db.Now)
-            return Refusal.Of("control-over", "指令已经结束，不需要解除。").WithStatus(StatusCodes.Status409Conflict);
+            return Refusal.Of("control-over", "指令已经结束，无需解除。").WithStatus(StatusCodes.Status409Conflict);
         await db.Commit(order.Lift(db.Now, db.Now, request.Reason.Trim()), ct);
         return null;
     }
@@ -233,7 +233,7 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
         if (await db.Set<ControlTarget>().FirstOrDefaultAsync(each => each.OrderId == id, ct) is not { } target)
             return Refusal.NotFound;
         if (target.ReceivedAt is not null)
-            return Refusal.Of("control-received", "本企业已经签收这道指令。").WithStatus(StatusCodes.Status409Conflict);
+            return Refusal.Of("control-received", "本企业已经签收该指令。").WithStatus(StatusCodes.Status409Conflict);
         (target.ReceivedAt, target.ReceivedBy) = (db.Now, db.Caller.Name);
         await db.Commit(new AuditRecord("control.receive", "control", id, $"{target.EnterpriseName}签收停限产指令"), ct);
         return null;

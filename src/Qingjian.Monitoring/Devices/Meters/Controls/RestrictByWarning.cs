@@ -30,7 +30,7 @@ internal sealed class RestrictByWarning(MonitoringDb db, IssueControl issue, Liv
                 var (order, audit) = await issue.Add(message, stage with { From = same.Key.From, To = same.Key.To }, same.Key.Percent, same, ct);
                 // Mark the order as lifted, so that it stays ended when the warning is extended.
                 if (order.ToAt < stage.To)
-                    (order.LiftedAt, order.LiftedWhy) = (now, "此后的时段已有不低于它的停限产指令。");
+                    (order.LiftedAt, order.LiftedWhy) = (now, "此后的时段已有同等或更严格的停限产指令。");
                 audits.Add(audit);
             }
         }

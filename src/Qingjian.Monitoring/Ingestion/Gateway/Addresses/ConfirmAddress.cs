@@ -76,6 +76,6 @@ internal static class ConfirmAddress
     {
         if (!IPAddress.TryParse(request.Address?.Trim(), out address!))
             return Refusal.OfField("address-shape", "address", "请填写一个 IP 地址，如 10.20.3.4。");
-        return string.IsNullOrWhiteSpace(request.Note) ? Refusal.OfField("address-note", "note", "请写明如何核实的，例如“已电话联系运维单位核对”。") : null;
+        return string.IsNullOrWhiteSpace(request.Note) ? Refusal.OfField("address-note", "note", "请填写核实方式，例如“已电话联系运维单位核对”。") : null;
     }
 }

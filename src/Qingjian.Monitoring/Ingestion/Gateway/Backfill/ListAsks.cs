@@ -64,7 +64,7 @@ internal static class ListAsks
         ["to"] = new("至"),
         ["periods"] = new("缺（组）", 17),
         ["got"] = new("补到（组）", 19),
-        ["turn"] = new("第几次", 11),
+        ["turn"] = new("次数", 11),
         ["askedAt"] = new("请求时间"),
         ["outcome"] = new("结果", 34),
         ["result"] = new(

@@ -45,13 +45,13 @@ internal sealed class Conversations(
     )
     {
         if (stations.Find(mn) is not { } station)
-            return Refusal.Of("monitor-unknown", "没有登记这台数采仪");
+            return Refusal.Of("monitor-unknown", "未登记该数采仪");
         if (station.PasswordLost || station.KeyLost)
-            return Refusal.Of("key-lost", "平台的密封密钥丢失，访问密码或加密密钥读不出来，命令未发送；请系统管理员按“系统健康”的提示放回密钥");
+            return Refusal.Of("key-lost", "平台的密封密钥丢失，访问密码或加密密钥无法读取，命令未发送；请系统管理员按“系统健康”的提示放回密钥");
         if (Hj212.Commands.Find(command, Direction.Down) is not { } commandSpec || commandSpec.Since == 2005)
             return Refusal.Of("command-unknown", $"{command} 不是可以下发的命令，请从命令表中选择");
         if (links.Find(station.Mn) is not { } link || (over ?? link.Session) is not { } session)
-            return Refusal.Of("logger-not-connected", "该数采仪当前没有连接，命令未发送；请待其上线后再试");
+            return Refusal.Of("logger-not-connected", "该数采仪当前未连接，命令未发送；请待其上线后再试");
         var composed = Composition.Of(commandSpec, fields);
         if (composed.Command is not { } outgoing)
             return new Refusal(
@@ -100,7 +100,7 @@ internal sealed class Conversations(
             Shown = newKey is null ? null : $"（已加密）{Texts.Decode(newKey.Area.Bytes)}",
         };
         if (!underWay.TryAdd(station.Mn, talk))
-            return Refusal.Of("command-under-way", "上一条命令还没有结束，请等待其完成（最多约 40 秒）再发送");
+            return Refusal.Of("command-under-way", "上一条命令尚未结束，请等待其完成（最多约 40 秒）再发送");
         try
         {
             await using var scope = scopes.CreateAsyncScope();
@@ -109,7 +109,7 @@ internal sealed class Conversations(
             if (newKey is not null && !await scope.ServiceProvider.GetRequiredService<IMonitorKeys>().Offer(station, newKey.Key, ct))
             {
                 underWay.TryRemove(station.Mn, out _);
-                return Refusal.Of("command-under-way", "该数采仪的密钥刚刚有变动，命令未发送；请在“加密密钥”中查看后再试");
+                return Refusal.Of("command-under-way", "该数采仪的密钥刚有变动，命令未发送；请在“加密密钥”中查看后再试");
             }
             var db = scope.ServiceProvider.GetRequiredService<GatewayDb>();
             db.Conversations.Add(record);

@@ -60,7 +60,7 @@ internal sealed class Talk(Conversation record, byte[] frame, CommandKind kind, 
         for (var attempt = 0; attempt <= resends; attempt++)
         {
             if (!send(frame))
-                return End(ConversationState.NoAnswer, "连接已断开，命令没有送达；请待数采仪上线后重试");
+                return End(ConversationState.NoAnswer, "连接已断开，命令未送达；请待数采仪上线后重试");
             Note(down: true, attempt == 0 ? "发送命令" : $"第 {attempt} 次重发", Shown ?? Texts.Decode(frame).TrimEnd());
             while (await NextReply(ct) is { } reply)
             {
@@ -88,7 +88,7 @@ internal sealed class Talk(Conversation record, byte[] frame, CommandKind kind, 
             }
             Note(down: true, $"{options.CommandWithin.TotalSeconds:0} 秒内无应答", "");
         }
-        return End(ConversationState.NoAnswer, $"{(resends > 0 ? $"重发 {resends} 次仍无应答，链路不可用" : "数采仪没有应答")}；请检查数采仪是否支持该命令");
+        return End(ConversationState.NoAnswer, $"{(resends > 0 ? $"重发 {resends} 次仍无应答，链路不可用" : "数采仪未应答")}；请检查数采仪是否支持该命令");
     }
 
     private async Task AwaitResult(CancellationToken ct)

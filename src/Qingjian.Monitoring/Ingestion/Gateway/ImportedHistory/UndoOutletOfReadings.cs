@@ -9,8 +9,8 @@ internal sealed class UndoOutletOfReadings : UndoRule
 
     public override IReadOnlyList<Reference> References =>
         [
-            new("monitoring_past_reading", "outlet_id", Why: "已经导入历史监测数据，请先撤销那次导入。"),
-            new("monitoring_imported_row", "outlet_id", Why: "已经导入监测数据，请先撤销那次导入。"),
+            new("monitoring_past_reading", "outlet_id", Why: "已经导入历史监测数据，请先撤销相应的导入。"),
+            new("monitoring_imported_row", "outlet_id", Why: "已经导入监测数据，请先撤销相应的导入。"),
             new("monitoring_imported_span", "outlet_id", ReferenceWay.Logged),
             new("monitoring_past_change", "outlet_id", ReferenceWay.Logged),
         ];

@@ -46,7 +46,7 @@ internal static class PacketDigest
             var blocks = string.Join('、', damaged.OrderBy(chunk => chunk.First).Select(chunk => chunk.Name));
             // After a gap the position is unknown.
             var place = damaged.Exists(chunk => chunk.First < packet.Chunk) ? 0 : found.FindIndex(one => one.Id == packet) + 1;
-            return (false, place, $"本批 {seal.Packets} 条中有 {seal.Packets - found.Count} 条在已损坏的{blocks} 里，读不出来");
+            return (false, place, $"本批 {seal.Packets} 条中有 {seal.Packets - found.Count} 条在已损坏的{blocks} 中，无法读取");
         }
         return (
             found.Count == seal.Packets && BatchRoot.Of([.. found.Select(one => one.Digest)]) == seal.Root,

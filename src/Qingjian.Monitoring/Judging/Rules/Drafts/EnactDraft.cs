@@ -13,17 +13,17 @@ internal sealed class EnactDraft(MonitoringDb db, ILawInForce law, RuleArea area
     public override async Task<Refusal?> Guard(RuleDraft entity, UnitOfWork work)
     {
         if (!RuleDraft.MayEnact(work.Caller))
-            return Refusal.OfCaller("no-duty", "草案由法制审核人员或者局领导核对后施行。");
+            return Refusal.OfCaller("no-duty", "草案由法制审核人员或局领导核对后施行。");
         if (await area.CheckCovered(work.Cancellation) is { } areaRefusal)
             return areaRefusal;
         if (work.Caller.Is(entity.DraftedBy))
-            return Refusal.OfCaller("own-draft", "起草人不能自己施行，请另一名法制审核人员或者局领导核对后施行。");
+            return Refusal.OfCaller("own-draft", "起草人不能自己施行，请另一名法制审核人员或局领导核对后施行。");
         if (entity.Uploaded)
             return law.Book.Rules.Any(rule => rule.Path == entity.Path)
-                ? Refusal.Of("draft-overtaken", "导入之后，这项规则已经另有一版施行。请撤回这一份，重新导入。")
+                ? Refusal.Of("draft-overtaken", "导入之后，该项规则已经另有一版施行。请撤回本草案，重新导入。")
                 : null;
         if (!await db.Set<DraftTrial>().AnyAsync(trial => trial.DraftId == entity.Id && trial.DoneAt != null, work.Cancellation))
-            return Refusal.Of("not-tried", "草案还没有试算。请先选一段历史数据试算，看过差异后再施行。");
+            return Refusal.Of("not-tried", "草案尚未试算。请先选一段历史数据试算，查看差异后再施行。");
         return entity.InForceFrom > work.Today
             ? null
             : Refusal.Of("day-passed", $"施行日期{entity.InForceFrom:yyyy-MM-dd}已到或已过，不能倒签。请撤回，改用以后的日期另起草案。");

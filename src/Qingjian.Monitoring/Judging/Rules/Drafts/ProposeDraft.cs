@@ -31,12 +31,12 @@ internal static class ProposeDraft
         if (await area.CheckCovered(ct) is { } areaRefusal)
             return areaRefusal.WithStatus(StatusCodes.Status403Forbidden);
         if (string.IsNullOrWhiteSpace(request.Reason))
-            return Refusal.OfField("reason-missing", "reason", "请写明为什么要改，例如：执行某地方标准的新限值。");
+            return Refusal.OfField("reason-missing", "reason", "请填写修改理由，例如：执行某地方标准的新限值。");
         if (!ValidateFile(request.Text ?? "", db.Today, law).Try(out var rule, out var why))
             return why;
         var sha256 = RuleDraft.DigestOf(request.Text!);
         if (await db.Set<RuleDraft>().AnyAsync(each => each.Sha256 == sha256 && each.State == DraftState.Draft, ct))
-            return Refusal.OfField("draft-known", "text", "同样内容的草案已经在列表中，不需要再次起草。").WithStatus(StatusCodes.Status409Conflict);
+            return Refusal.OfField("draft-known", "text", "同样内容的草案已经在列表中，无需再次起草。").WithStatus(StatusCodes.Status409Conflict);
         return await CreateDraft(rule, request.Text!, request.Reason.Trim(), db, workflow, ct);
     }
 
@@ -70,7 +70,7 @@ internal static class ProposeDraft
             return Refusal.OfField("law-file", "text", string.Join("；", faults.Select(fault => fault.Message)));
         var head = parsedBook.Rules[0];
         if (head.Kind == "causes")
-            return Refusal.OfField("kind", "text", "案由不必写成规则文件：请在“案由库”里新增或者修改，另一人确认后即可使用。") with { Path = "/causes" };
+            return Refusal.OfField("kind", "text", "案由不必写成规则文件：请在“案由库”中新增或修改，另一人确认后即可使用。") with { Path = "/causes" };
         if (!TriableKinds.Contains(head.Kind) && head.Kind != extraKind)
             return Refusal.OfField(
                 "kind",
@@ -79,7 +79,7 @@ internal static class ProposeDraft
                     + "模型的阈值和权重请在“阈值试算”中调整；案由在“案由库”中维护，裁量表、检查清单和本地规则在各自的页面导入。"
             );
         if (head.InForceFrom <= today)
-            return Refusal.OfField("in-force-from", "text", $"in_force_from 要晚于今天（{today:yyyy-MM-dd}）：已经作出的判定按当时的规则，不能事后改变。");
+            return Refusal.OfField("in-force-from", "text", $"in_force_from 须晚于今天（{today:yyyy-MM-dd}）：已经作出的判定按当时的规则，不能事后改变。");
         var path = $"local/{head.Kind}/{head.Id}/{head.InForceFrom:yyyy-MM-dd}.json";
         return law.TryWithFiles(new LawFile(path, Encoding.UTF8.GetBytes(text))).Try(out _, out var why)
             ? head with

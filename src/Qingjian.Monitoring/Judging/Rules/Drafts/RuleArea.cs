@@ -8,7 +8,7 @@ internal sealed class RuleArea(IHomeBureau home, IInstallationArea area)
     /// <summary>The field in which an uploaded law file names the installation's division.</summary>
     public const string Field = "brought_in_for";
 
-    private const string AllowedPosts = "执法负责人、监控中心、监管科室或者法制审核导入，再由这一级的法制审核或者局领导核对";
+    private const string AllowedPosts = "执法负责人、监控中心、监管科室或法制审核导入，再由该级的法制审核或局领导核对";
 
     /// <param name="Refused">Why the caller's post may not introduce rules, and who may; null where its jurisdiction is wide enough.</param>
     internal sealed record Answer(string? Refused);

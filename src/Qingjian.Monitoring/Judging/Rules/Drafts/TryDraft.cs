@@ -19,9 +19,9 @@ internal sealed class TryDraft(MonitoringDb db) : EntityAction<RuleDraft, TryDra
             : problem;
 
     public override async Task<Refusal?> Guard(RuleDraft entity, UnitOfWork work) =>
-        entity is { Uploaded: true, Kind: not "limits" } ? Refusal.OfCaller("nothing-to-try", "这种规则不影响超标判定，不需要试算。")
+        entity is { Uploaded: true, Kind: not "limits" } ? Refusal.OfCaller("nothing-to-try", "该规则不影响超标判定，无需试算。")
         : await db.Set<DraftTrial>().AnyAsync(trial => trial.DraftId == entity.Id && trial.DoneAt == null, work.Cancellation)
-            ? Refusal.Of("trial-running", "该草案正在试算，请等它完成。")
+            ? Refusal.Of("trial-running", "该草案正在试算，请等待其完成。")
         : null;
 
     public override Task<Refusal?> Execute(RuleDraft entity, Request request, UnitOfWork work)
@@ -47,6 +47,6 @@ internal sealed class TryDraft(MonitoringDb db) : EntityAction<RuleDraft, TryDra
     private static Refusal? Validate(Request request, DateOnly today) =>
         request.To < request.From || request.To.DayNumber - request.From.DayNumber >= MaxDays
             ? Refusal.OfField("period", "from", $"请选择一段不超过{MaxDays}天的日期，起始日不晚于截止日。")
-        : request.To >= today ? Refusal.OfField("period-open", "to", "截止日要早于今天：当天的数据还没有收齐。")
+        : request.To >= today ? Refusal.OfField("period-open", "to", "截止日须早于今天：当天的数据尚未收齐。")
         : null;
 }

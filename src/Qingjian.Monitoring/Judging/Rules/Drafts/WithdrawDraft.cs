@@ -6,7 +6,7 @@ internal sealed class WithdrawDraft(RuleArea area) : EntityAction<RuleDraft, Rea
     public override async Task<Refusal?> Guard(RuleDraft entity, UnitOfWork work) =>
         work.Caller.Is(entity.DraftedBy) ? null
         : RuleDraft.MayEnact(work.Caller) ? await area.CheckCovered(work.Cancellation)
-        : Refusal.OfCaller("no-duty", "草案由起草人、法制审核人员或者局领导撤回。");
+        : Refusal.OfCaller("no-duty", "草案由起草人、法制审核人员或局领导撤回。");
 
     public override Task<Refusal?> Execute(RuleDraft entity, ReasonRequest request, UnitOfWork work)
     {

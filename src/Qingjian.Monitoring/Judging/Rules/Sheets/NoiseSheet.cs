@@ -71,7 +71,7 @@ internal sealed class NoiseSheet(StandardSheet standards) : IRuleSheet
         {
             var name = cells.RequireLine(Zone, 30);
             if (zones.Exists(zone => zone.Name == name))
-                cells.AddFault(Zone, "上面已经有这个功能区，每个只填一行。");
+                cells.AddFault(Zone, "该功能区与上方重复，每个功能区仅填一行。");
             var (daytime, night) = (ReadDecibels(cells, Daytime, least: 20, most: 120), ReadDecibels(cells, Night, least: 20, most: 120));
             if (daytime > 0 && night > daytime)
                 cells.AddFault(Night, "夜间限值高于昼间限值，请核对是否填反。");

@@ -65,7 +65,7 @@ internal sealed class RuleImport(IRuleSheet sheet, MonitoringDb db, ILawInForce 
             if (areaRefusal is not null)
                 cells.AddFault("", areaRefusal.Message);
             else if (++count > MaxRows)
-                cells.AddFault("", $"一份{Name}最多{MaxRows}行，请核对是不是这种表。");
+                cells.AddFault("", $"一份{Name}最多{MaxRows}行，请核对是否选错表格。");
             else
                 (ruleAbove = FindOrAddRule(cells, row, ruleAbove, pendingPaths))?.Rows.Add(cells, row);
             return ValueTask.FromResult(cells.ToCheckedRow(NoTitles, () => Task.FromResult<AuditRecord?>(null)));
@@ -115,7 +115,7 @@ internal sealed class RuleImport(IRuleSheet sheet, MonitoringDb db, ILawInForce 
                 (From, from is { } day && day != known.From),
             ];
             foreach (var (column, _) in head.Where(each => each.Differs))
-                cells.AddFault(column, $"与{known.Place}的{column}不同。同一份文件的各行应当一致，或者留空。");
+                cells.AddFault(column, $"与{known.Place}的{column}不同。同一份文件的各行应当一致，或留空。");
             return known;
         }
         foreach (var column in new[] { documentColumn, titleColumn, Issuer, From }.Where(column => cells.Text(column).Length == 0))
@@ -123,12 +123,12 @@ internal sealed class RuleImport(IRuleSheet sheet, MonitoringDb db, ILawInForce 
         if (id is null || from is not { } first || title.Length == 0 || issuer.Length == 0)
             return null;
         if (first.Year < 1970 || first.Year > db.Today.Year + 10)
-            cells.AddFault(From, $"{first:yyyy-MM-dd}不像施行日期，请核对年份。");
+            cells.AddFault(From, $"{first:yyyy-MM-dd}可能不是施行日期，请核对年份。");
         // Dragging a cell down in an office program counts its number up.
         if (rules.Find(rule => rule.Title == title) is { } sameTitleRule)
-            cells.AddFault(documentColumn, $"{titleColumn}与{sameTitleRule.Place}相同，{documentColumn}却不同，请核对。");
+            cells.AddFault(documentColumn, $"{titleColumn}与{sameTitleRule.Place}相同，但{documentColumn}不同，请核对。");
         if (pendingPaths.Exists(path => path.StartsWith(FolderOf(id), StringComparison.Ordinal)))
-            cells.AddFault(documentColumn, "已经有一份在等待核对。请先到“规则草案”里施行或者撤回那一份。");
+            cells.AddFault(documentColumn, "已有一份草案待核对。请先到“规则草案”中施行或撤回该草案。");
         // A standard is cited by its number, in one spelling.
         var cited = id == IRuleSheet.OnlyId ? document : id;
         rules.Add(new(id, title, cited, issuer, first, Corrects(cells, id, first), row.DescribePlace(), sheet.Begin(id, first, cells)));
@@ -149,7 +149,7 @@ internal sealed class RuleImport(IRuleSheet sheet, MonitoringDb db, ILawInForce 
                 cells.AddFault(From, $"{from:yyyy-MM-dd}起已经有另一个版本，请核对。");
             replacedVersion = versions.Find(rule => rule.InForceFrom == wrongDate && OwnLaw.IsUploaded(rule.Path));
             if (replacedVersion is null)
-                cells.AddFault(CorrectedColumn, $"本单位没有导入过自{wrongDate:yyyy-MM-dd}起施行的版本，请核对。");
+                cells.AddFault(CorrectedColumn, $"本单位未导入过自{wrongDate:yyyy-MM-dd}起施行的版本，请核对。");
         }
         if (replacedVersion is not null)
             cells.Note(From, $"将更正自{replacedVersion.InForceFrom:yyyy-MM-dd}起施行的版本。");

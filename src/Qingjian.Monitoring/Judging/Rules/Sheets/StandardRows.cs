@@ -44,7 +44,7 @@ internal sealed class StandardRows : IRuleRows
     {
         var category = FindOrAddCategory(cells);
         foreach (var column in new[] { Sheet.Factor, Sheet.Period, Sheet.Limit }.Where(column => cells.Text(column).Length == 0))
-            cells.AddFault(column, column == Sheet.Limit ? "请填写限值；原文没有规定限值的，删去这一行。" : $"请填写{column}。");
+            cells.AddFault(column, column == Sheet.Limit ? "请填写限值；原文未规定限值的，删去该行。" : $"请填写{column}。");
         var period = cells.Choice(Sheet.Period, Sheet.Periods, "");
         if (category is null || period == "" || cells.Text(Sheet.Factor).Length == 0 || cells.Text(Sheet.Limit).Length == 0)
             return;
@@ -103,7 +103,7 @@ internal sealed class StandardRows : IRuleRows
         const string referenceHint = "不能用自动监测数据判定的项目，请把均值选为“只供查阅”。";
         if (!words.Code(cells.Text(Sheet.Factor), rowAbove.Medium).Try(out var code, out var why) || factors.FindFactor(code) is not { } factor)
         {
-            cells.AddFault(Sheet.Factor, (why?.Message ?? "没有这个编码的因子。") + referenceHint);
+            cells.AddFault(Sheet.Factor, (why?.Message ?? "未找到该编码的因子。") + referenceHint);
             return null;
         }
         if (factor.Medium != rowAbove.Medium)
@@ -114,7 +114,7 @@ internal sealed class StandardRows : IRuleRows
             return null;
         var unit = UnitText.Normalise(cells.Optional(Sheet.Unit) ?? unitSuffix);
         if (unitSuffix.Length > 0 && UnitText.Normalise(unitSuffix) != unit)
-            cells.AddFault(Sheet.Unit, $"单位是{UnitText.Format(unit)}，限值却写着{unitSuffix}，请核对。");
+            cells.AddFault(Sheet.Unit, $"单位是{UnitText.Format(unit)}，但限值中注明的是{unitSuffix}，请核对。");
         else if (!factors.AreComparable(unit, factor.Unit))
             cells.AddFault(
                 Sheet.Unit,
@@ -155,13 +155,13 @@ internal sealed class StandardRows : IRuleRows
     private static (string Limit, string Unit)? ReadLimit(Cells cells, string column)
     {
         if (cells.Text(column).Contains("不得检出", StringComparison.Ordinal))
-            cells.AddFault(column, "“不得检出”不能自动判定，请把均值选为“只供查阅”。");
+            cells.AddFault(column, "“不得检出”不能自动判定，请将均值选为“只供查阅”。");
         else if (cells.Bounds(column) is not { } bounds)
             return null;
         else if (bounds is { Upper: { } upper and > 0, Lower: null or >= 0 } && !(bounds.Lower > upper))
             return (bounds.Lower is { } lower ? $"{FormatNumber(lower)}-{FormatNumber(upper)}" : FormatNumber(upper), bounds.Unit);
         else
-            cells.AddFault(column, "限值应当是大于0的上限，或者6～9这样从小到大的范围。");
+            cells.AddFault(column, "限值应当是大于0的上限，或6～9这样从小到大的范围。");
         return null;
     }
 
@@ -169,7 +169,7 @@ internal sealed class StandardRows : IRuleRows
     {
         var key = (rowAbove.Category, Code: (string)line["pollutant"]!, Period: (string)line["period"]!);
         if (!placesByKey.TryAdd(key, row.DescribePlace()))
-            cells.AddFault(Sheet.Factor, $"与{placesByKey[key]}的类别、因子和均值都相同。适用条件不同的，请分成两个类别。");
+            cells.AddFault(Sheet.Factor, $"与{placesByKey[key]}的类别、因子和均值都相同。如适用条件不同，请分成两个类别。");
         else if (limits.FirstOrDefault(each => (string?)each!["pollutant"] == key.Code && (string?)each["period"] == key.Period) is { } shipped)
         {
             var lostTermsNote = (shipped["alternatives"] ?? shipped["only_with_trait"]) is null ? "" : "，它原有的例外和适用条件不再保留";

@@ -29,12 +29,12 @@ internal sealed class StandardSheet(LawInForce law, ISourceRules factors, Factor
 
     public IReadOnlyList<TemplateColumn> Columns =>
         [
-            new(Category, "限值表中的一类，登记排放口时从中选择；留空就是同上。", Required: true, Example: "直接排放", Width: 22)
+            new(Category, "限值表中的一类，登记排放口时从中选择；留空表示同上。", Required: true, Example: "直接排放", Width: 22)
             {
                 Also = ["标准类别", "适用范围"],
             },
-            new(Medium, "废水或者废气；留空就是同上。", Required: true, Choices: Cells.Words(Cells.Media), Width: 8),
-            new(Factor, "名称或者编码。", Required: true, Example: "化学需氧量", Width: 20)
+            new(Medium, "废水或废气；留空表示同上。", Required: true, Choices: Cells.Words(Cells.Media), Width: 8),
+            new(Factor, "名称或编码。", Required: true, Example: "化学需氧量", Width: 20)
             {
                 Also = ["污染物", "污染物项目", "污染物名称", "控制项目", "因子名称"],
             },
@@ -42,15 +42,15 @@ internal sealed class StandardSheet(LawInForce law, ISourceRules factors, Factor
             {
                 Also = ["取值时间"],
             },
-            new(Limit, "照原文填写；pH填范围，如6～9。", Required: true, Example: "50", Width: 10)
+            new(Limit, "按原文填写；pH填范围，如6～9。", Required: true, Example: "50", Width: 10)
             {
                 Also = ["排放限值", "标准值", "浓度限值", "最高允许排放浓度"],
                 Measured = true,
             },
             new(Unit, "如mg/L、mg/m3；pH不填。", Example: "mg/L", Width: 10),
-            new(Oxygen, "按折算浓度判定的废气填写；不填的按实测浓度判定。", Example: "9", Width: 14) { Also = ["基准含氧量（%）"] },
-            new(Cold, "原文写作5（8）的，限值填5，这里填8。", Width: 20),
-            new(Clause, "限值出自哪张表，文书会引用。", Example: "表1", Width: 8) { Also = ["条款"] },
+            new(Oxygen, "按折算浓度判定的废气填写；不填时按实测浓度判定。", Example: "9", Width: 14) { Also = ["基准含氧量（%）"] },
+            new(Cold, "原文写作5（8）的，限值填5，此处填8。", Width: 20),
+            new(Clause, "限值出处的表号，文书将引用。", Example: "表1", Width: 8) { Also = ["条款"] },
             new(Remark, "监控位置等，显示在限值旁边。", Width: 24),
             new(Existing, "晚于施行日期时在第一行填写。", Width: 16),
             new(Until, "已经规定了最后一天的，在第一行填写。", Width: 12),
@@ -72,11 +72,11 @@ internal sealed class StandardSheet(LawInForce law, ISourceRules factors, Factor
             first.AddFault(Existing, "早于施行日期，请核对。");
         // Only one version applies on a day, so existing units would have no limit between the two dates.
         else if (existing > from && versions.Exists(rule => rule.InForceFrom < from) && first.Text(RuleImport.CorrectedColumn).Length == 0)
-            first.AddFault(Existing, "这个标准已有更早的版本，新版本不能对现有企业另定日期。请把新建企业的限值另列一类，到现有企业执行时再导入一版。");
+            first.AddFault(Existing, "该标准已有更早的版本，新版本不能对现有企业另定日期。请将新建企业的限值另列一类，到现有企业执行时再导入一版。");
         if (until < from)
             first.AddFault(Until, "早于施行日期，请核对。");
         if (shipped is not null)
-            first.Note(Kind.DocumentColumn, "本系统已有这个标准。表中各行替换或者增加相应的限值，随程序发布的其余限值保留。");
+            first.Note(Kind.DocumentColumn, "本系统已有该标准。表中各行替换或增加相应的限值，随程序发布的其余限值保留。");
         IEnumerable<Rule> shippedFiles = shipped is null ? [] : [shipped, .. law.Book.SupplementsOf(id)];
         return new StandardRows(id, from, existing, until, [.. shippedFiles.Select(law.TextOf)], factors, words);
     }

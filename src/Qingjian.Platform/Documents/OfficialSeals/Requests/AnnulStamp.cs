@@ -17,7 +17,7 @@ internal sealed class AnnulStamp(PlatformDb db, StampRouting routing, IArchivedP
             && !(paper.Service?.RecordedAt >= entity.StampedAt)
             && !await archive.IsArchived(paper, work.Cancellation)
             ? null
-            : Refusal.Of("paper-served", "盖章的文书已经送达或者归档，不能作废盖章；文字有误的请制作补正书。");
+            : Refusal.Of("paper-served", "盖章的文书已经送达或归档，不能作废盖章；如文字有误，请制作补正书。");
     }
 
     public override async Task<Refusal?> Execute(StampRequest entity, ReasonRequest request, UnitOfWork work)

@@ -15,7 +15,7 @@ internal sealed class ApplyStamp(PlatformDb db, StampRouting routing, Stamper st
         await CheckMayStamp(entity, work)
         ?? (
             (await stamper.LoadKeys((await db.FindSeal(entity, work.Cancellation))!, work.Cancellation))?.Both.Min(key => key.Certificate?.NotAfter) < work.Now
-                ? Refusal.Of("certificate-expired", "印章的证书已经到期，请局领导在“签名密钥”中导入新证书。批准仍然有效，换证后再点“盖章”即可。")
+                ? Refusal.Of("certificate-expired", "印章的证书已经到期，请局领导在“签名密钥”中导入新证书。批准仍然有效，换证后再点击“盖章”即可。")
                 : null
         );
 
@@ -33,18 +33,18 @@ internal sealed class ApplyStamp(PlatformDb db, StampRouting routing, Stamper st
         var (seal, paper) = ((await db.FindSeal(entity, work.Cancellation))!, (await db.FindPaper(entity.PaperId, work.Cancellation))!);
         var docx = (await db.Set<PaperFile>().AsNoTracking().SingleAsync(each => each.PaperId == paper.Id, work.Cancellation)).Docx;
         if (Stamper.Digest(docx) != paper.DocxSha256)
-            return Refusal.Of("paper-damaged", "保存的文书与制作时的摘要不符，不能盖章。请系统管理员核验并从备份恢复。");
+            return Refusal.Of("paper-damaged", "保存的文书与制作时的校验值不符，不能盖章。请系统管理员核验并从备份恢复。");
         if (!converter.IsCached(paper.DocxSha256))
             await ConvertWithNeighbours(entity, docx, work.Cancellation);
         if (!(await stamper.Stamp(seal, docx, $"{paper.Title}{paper.Number}", work.Cancellation)).Try(out var made, out var why))
-            return Refusal.Of(why.Code, $"{Passages.WithFullStop(why.Message)}文书没有盖章；批准仍然有效，解决后再点“盖章”即可。");
+            return Refusal.Of(why.Code, $"{Passages.WithFullStop(why.Message)}文书未盖章；批准仍然有效，解决后再点击“盖章”即可。");
 
         // A signing device takes seconds. Meanwhile the paper may have been cancelled, the seal suspended, or a second click completed.
         await db.LockDivision(entity.Division, work.Cancellation);
         if (await CheckMayStamp(entity, work) is { } lateRefusal)
             return lateRefusal;
         if ((await db.FindStamped([paper.Id], work.Cancellation)).Count > 0)
-            return Refusal.Of("already-stamped", "这份文书刚才已经盖章，请刷新页面。");
+            return Refusal.Of("already-stamped", "该文书已经盖章，请刷新页面。");
 
         (entity.StampedBy, entity.StampedAt, entity.CertificateSerial) = (work.Caller.Name, made.At, made.Certificate.Serial);
         (entity.PdfSha256, entity.OfdSha256) = (Stamper.Digest(made.Pdf), Stamper.Digest(made.Ofd));

@@ -29,7 +29,7 @@ internal sealed class StampNewPapers : IFollowsPapers
 [StoredName("AskForStamp")]
 internal sealed class AskForStamp(PlatformDb db, Workflow<StampRequest> workflow, StampRouting routing) : IHandle<StampDue>
 {
-    public static readonly Refusal OnlyReads = Refusal.OfCaller("only-reads", "您对这份文书只能查看，请由承办单位办理。");
+    public static readonly Refusal OnlyReads = Refusal.OfCaller("only-reads", "您对该文书只能查看，请由承办单位办理。");
 
     internal sealed record Request(string PaperId);
 
@@ -60,7 +60,7 @@ internal sealed class AskForStamp(PlatformDb db, Workflow<StampRequest> workflow
         if (!TakesSeal(paper))
             return Refusal.Of("paper-internal", $"《{paper.Title}》没有机关落款，不加盖印章。");
         if (await db.FindSeal(paper, ct) is not { } seal)
-            return Refusal.Of("no-official-seal", "制作这份文书的机关还没有启用电子印章。请局领导在“电子印章”中登记，或者打印后加盖实物印章。");
+            return Refusal.Of("no-official-seal", "制作该文书的机关尚未启用电子印章。请局领导在“电子印章”中登记，或打印后加盖实物印章。");
         var request = new StampRequest
         {
             Id = NewId.Make(),
@@ -100,7 +100,7 @@ internal sealed class AskForStamp(PlatformDb db, Workflow<StampRequest> workflow
         )
         {
             await db.DiscardChanges();
-            return Refusal.Of("stamp-asked", "这份文书已经申请过用印，请刷新页面查看进展。");
+            return Refusal.Of("stamp-asked", "该文书已经申请过用印，请刷新页面查看进展。");
         }
         var historyText = (automatic, approves) switch
         {

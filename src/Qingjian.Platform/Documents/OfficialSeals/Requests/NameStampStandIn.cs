@@ -8,7 +8,7 @@ internal sealed class NameStampStandIn(StampRouting routing) : EntityAction<Stam
 {
     internal sealed record Request(
         long Version,
-        [FormField("盖章人", Code = "stand-in", Hint = "保管人不在，或者因保密不能查看这份文书时，由他代为盖章。")] string PersonId
+        [FormField("盖章人", Code = "stand-in", Hint = "保管人不在，或因保密不能查看该文书时，由其代为盖章。")] string PersonId
     ) : IRequest;
 
     public override Task<Refusal?> Guard(StampRequest entity, UnitOfWork work) =>
@@ -19,7 +19,7 @@ internal sealed class NameStampStandIn(StampRouting routing) : EntityAction<Stam
         entity.StandInId = request.PersonId;
         await routing.UpdateWaitsFor(entity, work.Cancellation);
         if (entity.WaitsFor.FirstOrDefault(each => each.Id == request.PersonId) is not { } standIn)
-            return Refusal.OfField("stand-in", "personId", "盖章人须是能查看这份文书的在岗人员，并且不是批准人。请另选一人。");
+            return Refusal.OfField("stand-in", "personId", "盖章人须是能查看该文书的在岗人员，并且不是批准人。请另选一人。");
         work.AddHistory($"指定{standIn.Name}为这份文书盖章");
         return null;
     }

@@ -45,7 +45,7 @@ internal static class ReadStampRequests
         ["number"] = new("文号", 22) { EmptyText = "不编号" },
         ["addressee"] = new("发往", 22) { EmptyText = "见文书" },
         ["state"] = new("状态"),
-        ["waiting"] = new("等谁办理", 20) { EmptyText = "已结束" },
+        ["waiting"] = new("待办人", 20) { EmptyText = "已结束" },
         ["askedBy"] = new("申请人", 9),
         ["approvedBy"] = new("批准人", 9) { EmptyText = "未批准" },
         ["stampedBy"] = new("盖章人", 9) { EmptyText = "未盖章" },
@@ -54,9 +54,9 @@ internal static class ReadStampRequests
         ["approvedAt"] = new("批准时间") { EmptyText = "未批准", Hidden = true },
         ["sealName"] = new("印章", 30) { Hidden = true },
         ["certificateSerial"] = new("证书序列号", 30) { EmptyText = "未盖章", Hidden = true },
-        ["pdfSha256"] = new("PDF 摘要", 40) { EmptyText = "未盖章", Hidden = true },
-        ["ofdSha256"] = new("OFD 摘要", 40) { EmptyText = "未盖章", Hidden = true },
-        ["reason"] = new("退回或者作废的理由", 30) { EmptyText = "无", Hidden = true },
+        ["pdfSha256"] = new("PDF 校验值", 40) { EmptyText = "未盖章", Hidden = true },
+        ["ofdSha256"] = new("OFD 校验值", 40) { EmptyText = "未盖章", Hidden = true },
+        ["reason"] = new("退回或作废的理由", 30) { EmptyText = "无", Hidden = true },
     };
 
     public static Row View(StampRequest it) =>

@@ -100,7 +100,7 @@ internal sealed class StampRequest : IStateful<StampRequestState>, IRevealsTask
             {
                 StampRequestState.Asked => [InboxEntryTo("批准用印", AskedAt)],
                 StampRequestState.Approved => [InboxEntryTo(WaitsFor.Count > 0 ? "盖章" : "指定盖章人", ApprovedAt ?? AskedAt)],
-                StampRequestState.Refused => [new InboxEntry("重新申请或者撤回", AskedAt) { Permission = Permission.ReadCases, People = [AskedById] }],
+                StampRequestState.Refused => [new InboxEntry("重新申请或撤回", AskedAt) { Permission = Permission.ReadCases, People = [AskedById] }],
                 _ => [],
             }
         )

@@ -67,9 +67,7 @@ internal sealed class DropStamp : EntityAction<StampRequest, ReasonRequest>
 {
     public override Task<Refusal?> Guard(StampRequest entity, UnitOfWork work) =>
         Task.FromResult(
-            work.Caller.Is(entity.AskedById) || work.Caller.May(Permission.ManageSeals)
-                ? null
-                : Refusal.OfCaller("not-asker", "用印申请由申请人或者局领导撤回。")
+            work.Caller.Is(entity.AskedById) || work.Caller.May(Permission.ManageSeals) ? null : Refusal.OfCaller("not-asker", "用印申请由申请人或局领导撤回。")
         );
 
     public override Task<Refusal?> Execute(StampRequest entity, ReasonRequest request, UnitOfWork work)

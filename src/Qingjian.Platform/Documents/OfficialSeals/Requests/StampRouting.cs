@@ -13,7 +13,7 @@ internal sealed class StampRouting(PlatformDb db, PaperReaders readers, IArchive
         (await db.FindSeal(request, work.Cancellation))?.IsApprovedBy(work.Caller.PersonId) == true
         || (request.WaitsFor.Count == 0 && request.IsManagedBy(work.Caller))
             ? null
-            : Refusal.OfCaller("not-seal-approver", "您不是这枚印章的用印审批人。");
+            : Refusal.OfCaller("not-seal-approver", "您不是该印章的用印审批人。");
 
     public async Task<Refusal?> CheckKeeper(StampRequest request, UnitOfWork work) =>
         await db.FindSeal(request, work.Cancellation) is { } seal && MayStamp(seal, request, work.Caller.PersonId)
@@ -25,7 +25,7 @@ internal sealed class StampRouting(PlatformDb db, PaperReaders readers, IArchive
 
     /// <summary>Why the stamp is no longer wanted, in a few words; null while it is.</summary>
     public async Task<string?> FindLapseReason(StampRequest request, CancellationToken ct) =>
-        await db.FindPaper(request.PaperId, ct) is not { } paper ? "没有找到文书"
+        await db.FindPaper(request.PaperId, ct) is not { } paper ? "未找到文书"
         : await db.FindSeal(request, ct) is null or { State: OfficialSealState.Retired } ? "印章已注销"
         : await db.FindObsoleteReason(paper, ct) is { } why ? why
         : await archive.IsArchived(paper, ct) ? "案卷已经归档"

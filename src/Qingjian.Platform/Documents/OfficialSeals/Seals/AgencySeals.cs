@@ -26,15 +26,15 @@ public static class AgencySeals
             return null;
         if ((await db.FindStamped([paper.Id], ct)).TryGetValue(paper.Id, out var stamped))
             return BeijingTime.DayOf(stamped.StampedAt) is var day && sentOn < day
-                ? Refusal.Of("sent-before-stamp", $"《{paper.Title}》{PaperWords.Of(day)}才加盖电子印章，电子送达不能早于这一天。请发送盖章的文件后再登记。")
+                ? Refusal.Of("sent-before-stamp", $"《{paper.Title}》{PaperWords.Of(day)}才加盖电子印章，电子送达不能早于该日。请发送盖章的文件后再登记。")
                 : null;
         var open = await db.Set<StampRequest>()
             .AsNoTracking()
             .SingleOrDefaultAsync(each => each.PaperId == paper.Id && StampRequest.OpenStates.Contains(each.State), ct);
         var advice = await db.FindObsoleteReason(paper, ct) is { } why
             ? $"{why}，不再盖章，请改用其他方式送达"
-            : open?.DescribeWaiting() ?? "请在文书旁点“申请用印”";
-        return Refusal.Of("paper-unstamped", $"《{paper.Title}》还没有加盖电子印章，不能电子送达。{advice}。");
+            : open?.DescribeWaiting() ?? "请在文书旁点击“申请用印”";
+        return Refusal.Of("paper-unstamped", $"《{paper.Title}》尚未加盖电子印章，不能电子送达。{advice}。");
     }
 
     /// <summary>Whether the request for a paper's stamp was sent back, and has been neither renewed nor withdrawn.</summary>
@@ -46,7 +46,7 @@ public static class AgencySeals
     {
         var stamps = db.Set<StampRequest>().AsNoTracking().Where(each => entities.Contains(each.OwnerId) && StampRequest.OpenStates.Contains(each.State));
         if (await stamps.OrderBy(each => each.Id).FirstOrDefaultAsync(ct) is { } stamp)
-            return Refusal.Of("paper-unstamped", $"《{stamp.Title}》{stamp.DescribeWaiting()}。请办完或者撤回申请后再归档。") with
+            return Refusal.Of("paper-unstamped", $"《{stamp.Title}》{stamp.DescribeWaiting()}。请办结或撤回申请后再归档。") with
             {
                 Path = stamp.DescribeForInbox().Path,
             };
@@ -54,7 +54,7 @@ public static class AgencySeals
             .AsNoTracking()
             .Where(each => entities.Contains(each.OwnerId) && each.State == CountersignatureState.Waiting);
         return await signatures.OrderBy(each => each.Id).FirstOrDefaultAsync(ct) is { } pendingSignature
-            ? Refusal.Of("paper-unsigned", $"《{pendingSignature.Title}》等{pendingSignature.Signer}签名。请签完或者取消网上签名后再归档。") with
+            ? Refusal.Of("paper-unsigned", $"《{pendingSignature.Title}》等{pendingSignature.Signer}签名。请签完或取消网上签名后再归档。") with
             {
                 Path = pendingSignature.DescribeForInbox().Path,
             }

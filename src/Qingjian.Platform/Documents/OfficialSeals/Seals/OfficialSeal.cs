@@ -74,7 +74,7 @@ internal sealed class OfficialSeal : IStateful<OfficialSealState>
             State.InChinese(),
             $"/official-seals/{Id}",
             State is OfficialSealState.Draft or OfficialSealState.Suspended
-                ? [new InboxEntry("启用或者注销印章", MadeAt) { Permission = Permission.ManageSeals }]
+                ? [new InboxEntry("启用或注销印章", MadeAt) { Permission = Permission.ManageSeals }]
                 : []
         );
 }

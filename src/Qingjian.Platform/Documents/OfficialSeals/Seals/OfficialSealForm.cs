@@ -57,7 +57,7 @@ internal sealed class OfficialSealForm(PlatformDb db, PaperReaders readers, Sign
         var staff = await readers.ListInDivision(seal.Division, ct);
         foreach (var (field, ids) in new[] { ("keeperIds", fields.KeeperIds), ("approverIds", fields.ApproverIds) })
             if (ids.Except(staff.Select(each => each.Id)).Any())
-                return Refusal.OfField("seal-person", field, "所选人员中有人已经离岗、账号已停用，或者岗位管不到用这枚印章的全部地区。请重新选择。");
+                return Refusal.OfField("seal-person", field, "所选人员中有人已经离岗、账号已停用，或岗位的管辖范围未覆盖使用该印章的全部地区。请重新选择。");
         if (fields.KeeperIds.Intersect(fields.ApproverIds).Any())
             return Refusal.OfField("seal-same-person", "keeperIds", "批准用印的人不能同时保管印章，请另选保管人。");
         // Only what changes is checked, so that the people can be changed whatever state the keys and the issued seal are in.
@@ -90,7 +90,7 @@ internal sealed class OfficialSealForm(PlatformDb db, PaperReaders readers, Sign
         var offered = await keys.List(ct);
         foreach (var (field, id) in new[] { ("keyId", ofdId), ("pdfKeyId", pdfId) })
             if (id.Length == 0 || (id != seal.KeyId && id != seal.PdfKeyId && !offered.Any(key => key.Id == id && !key.Retired)))
-                return Refusal.OfField("seal-key", field, "没有找到这把签名密钥，或者它已停用。请在“签名密钥”中添加后再选。");
+                return Refusal.OfField("seal-key", field, "未找到该签名密钥，或该密钥已停用。请在“签名密钥”中添加后再选。");
         return SealKeys.Rules.FindFirstRefusal(new SealKeys((await keys.Find(ofdId, ct))!, (await keys.Find(pdfId, ct))!));
     }
 
@@ -102,7 +102,7 @@ internal sealed class OfficialSealForm(PlatformDb db, PaperReaders readers, Sign
         if (SealPicture.FromIssuedSeal(issued, millimetres) is { } embeddedPicture)
             return embeddedPicture;
         if (fields.PictureFileId is null)
-            return Refusal.Of("seal-picture-needed", "印章文件里的图样不能直接印到 PDF 上。请再上传同一枚印章的 PNG 或者 JPG 图片。");
+            return Refusal.Of("seal-picture-needed", "印章文件中的图样不能直接印到 PDF 上。请再上传同一枚印章的 PNG 或 JPG 图片。");
         return await ResolvePicture(seal, fields with { Draw = false, Millimetres = millimetres }, ct);
     }
 
@@ -111,7 +111,7 @@ internal sealed class OfficialSealForm(PlatformDb db, PaperReaders readers, Sign
         if (fields.Draw)
             return await drawing.Draw(seal.AgencyName, UserInput.Line(fields.LowerLine) is { Length: > 0 } lower ? lower : null, fields.Millimetres, ct);
         if (fields.PictureFileId is not { } id)
-            return seal.Picture.Length > 0 ? new SealPicture(seal.Picture, fields.Millimetres) : Refusal.Of("required", "请上传印章图样，或者选择由系统绘制。");
+            return seal.Picture.Length > 0 ? new SealPicture(seal.Picture, fields.Millimetres) : Refusal.Of("required", "请上传印章图样，或选择由系统绘制。");
         if (await files.Find([id], ct) is not [{ Size: <= MaxPictureBytes } file] || !db.Caller.Is(file.By))
             return Refusal.Of("no-file", $"请重新上传印章图样，图片不超过 {MaxPictureBytes >> 20} MB。");
         await using var content = files.Open(file);

@@ -19,7 +19,7 @@ internal static class OfficialSealStateMachine
         .RequiresReauthentication();
 
     public static Refusal? CheckInCharge(OfficialSeal seal, Caller caller) =>
-        caller.May(Permission.ManageSeals) || seal.IsKeptBy(caller.PersonId) ? null : Refusal.OfCaller("not-keeper", "这一步由印章保管人或者局领导办理。");
+        caller.May(Permission.ManageSeals) || seal.IsKeptBy(caller.PersonId) ? null : Refusal.OfCaller("not-keeper", "该步骤由印章保管人或局领导办理。");
 }
 
 /// <summary>试盖样张: shows that picture, key and certificate work together.</summary>

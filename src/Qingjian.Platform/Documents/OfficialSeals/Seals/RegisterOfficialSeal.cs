@@ -55,7 +55,7 @@ internal sealed class RegisterOfficialSeal(PlatformDb db, IOfficials officials, 
         )
         {
             await db.DiscardChanges();
-            return Refusal.OfField("seal-exists", "agencyId", $"{agency.Name}已有一枚电子印章。请修改那一枚，或者注销后再登记。");
+            return Refusal.OfField("seal-exists", "agencyId", $"{agency.Name}已有一枚电子印章。请修改现有印章，或注销后再登记。");
         }
         await workflow.Commit(
             seal,

@@ -23,7 +23,7 @@ internal sealed class SealWarnings(PlatformDb db, Stamper stamper, PaperReaders 
         if (seal.State == OfficialSealState.Retired)
             return found;
         if (await stamper.LoadKeys(seal, ct) is not { } keys)
-            return [new("检查密钥和证书", "没有找到签名密钥，请修改印章，另选一把。")];
+            return [new("检查密钥和证书", "未找到签名密钥，请修改印章，另选密钥。")];
         foreach (var key in keys.Both)
         {
             var keyLabel = seal.PdfKeyId is null ? "" : $"{(key == keys.Pdf ? "PDF" : "OFD")} 签名密钥：";
@@ -49,9 +49,9 @@ internal sealed class SealWarnings(PlatformDb db, Stamper stamper, PaperReaders 
         }
         var staff = await readers.ListInDivision(seal.Division, ct);
         if (seal.Keepers.Concat(seal.Approvers).ExceptBy(staff.Select(each => each.Id), each => each.Id).ToList() is [_, ..] departed)
-            found.Add(new("更换人员", $"{PaperReaders.JoinNames(departed)}已经离岗或者账号已停用。请局领导修改印章的保管人和审批人。"));
+            found.Add(new("更换人员", $"{PaperReaders.JoinNames(departed)}已经离岗或账号已停用。请局领导修改印章的保管人和审批人。"));
         if (!(await officials.ListAgencies(ct)).Any(agency => agency.Name == seal.AgencyName))
-            found.Add(new("重新登记印章", $"机关已不叫“{seal.AgencyName}”，新的文书不会用这枚印章。请局领导注销它，按新名称登记。"));
+            found.Add(new("重新登记印章", $"机关名称已不是“{seal.AgencyName}”，新文书不再使用该印章。请局领导注销该印章，按新名称登记。"));
         if (SealKeys.Rules.FindFirstRefusal(keys) is { } keyRefusal)
             found.Add(new("补充签名密钥", keyRefusal.Message));
         return found;

@@ -35,7 +35,7 @@ internal sealed class SealableTemplates(PlatformDb db, IAgencies agencies, OwnAg
         samples.ForEach(sample => converter.Forget(sample.Docx));
         foreach (var (sample, pdf) in samples.Zip(printed))
             if (!PaperSealer.Check(pdf, new(seal.Picture, seal.Millimetres), agency.Name).Try(out _, out why))
-                return Refusal.Of("template-not-sealable", $"“{sample.Name}”模板第{sample.Edition}版没有通过试盖。{why.Message}");
+                return Refusal.Of("template-not-sealable", $"“{sample.Name}”模板第{sample.Edition}版未通过试盖。{why.Message}");
         return null;
     }
 }

@@ -29,7 +29,7 @@ internal sealed class AskToCountersign(PlatformDb db, Workflow<Countersignature>
 
     public static async Task<Refusal?> CheckStillSignable(ModuleDb db, IArchivedPapers archive, Paper? paper, CancellationToken ct) =>
         paper is null || await db.FindVoidReason(paper, ct) is not null || await archive.IsArchived(paper, ct)
-            ? Refusal.Of("paper-obsolete", "文书已经作废、换发或者归档，签名不再变动。")
+            ? Refusal.Of("paper-obsolete", "文书已经作废、换发或归档，签名不再变动。")
             : null;
 
     // A signer without an account that can open the paper is not asked: the paper has a line for a handwritten signature.
@@ -62,13 +62,13 @@ internal sealed class AskToCountersign(PlatformDb db, Workflow<Countersignature>
             (due.SignerId is null ? "局领导" : (await readers.ListReaders(paper, person => person == due.SignerId, ct)).FirstOrDefault()?.Name)
             is not { } signer
         )
-            return Refusal.OfField("not-signer", "personId", "请选择能查看这份文书的在岗人员。");
+            return Refusal.OfField("not-signer", "personId", "请选择能查看该文书的在岗人员。");
         await db.LockDivision(paper.Division, ct);
         var sameRequests = workflow.All.Where(each => each.PaperId == paper.Id && each.SignerId == due.SignerId && each.Capacity == due.Capacity);
         if (await sameRequests.AnyAsync(each => each.State != CountersignatureState.Dropped, ct))
         {
             await db.DiscardChanges();
-            return Refusal.OfField("signature-asked", "personId", $"已经请{signer}签名了。");
+            return Refusal.OfField("signature-asked", "personId", $"已提请{signer}签名。");
         }
         var asked = new Countersignature
         {

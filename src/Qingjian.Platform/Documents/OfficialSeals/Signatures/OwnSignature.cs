@@ -25,7 +25,7 @@ internal static class OwnSignature
     public static async Task<Refusal?> Save(Request request, PlatformDb db, FileStore files, CancellationToken ct)
     {
         if (await files.Find([request.FileId], ct) is not [{ Type: "image/png" or "image/jpeg" } file] || !db.Caller.Is(file.By))
-            return Refusal.OfField("no-file", "fileId", "请由本人书写签名，或者上传 PNG、JPG 格式的签名图片。");
+            return Refusal.OfField("no-file", "fileId", "请由本人书写签名，或上传 PNG、JPG 格式的签名图片。");
         await using var content = files.Open(file);
         if (!ExtractStrokes(content, file.Type).Try(out var picture, out var why))
             return why;
@@ -64,7 +64,7 @@ internal static class OwnSignature
                 picture.Level(new Percentage(20), new Percentage(60));
                 picture.Trim();
                 if (picture.Width < 16 || picture.Height < 8)
-                    return Refusal.OfField("signature-blank", "fileId", "图片里看不出签名。请用深色笔写在白纸上再拍，或者直接在框内书写。");
+                    return Refusal.OfField("signature-blank", "fileId", "图片中未识别到签名。请用深色笔写在白纸上再拍，或直接在框内书写。");
                 picture.ResetPage();
                 picture.Resize(new MagickGeometry(MaxWidth, MaxHeight) { Greater = true });
                 picture.Strip();

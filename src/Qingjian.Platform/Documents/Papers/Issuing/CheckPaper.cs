@@ -39,7 +39,7 @@ internal static class CheckPaper
     {
         var digestPrefix = digest.Trim().ToLowerInvariant();
         if (digestPrefix.Length is < PublicSite.DigitsShown or > 64 || !digestPrefix.All(char.IsAsciiHexDigit))
-            return Refusal.OfField("digest", "digest", "摘要应为文书核验码中的 32 位（或者完整的 64 位）十六进制数（0-9、a-f）。");
+            return Refusal.OfField("digest", "digest", "校验值应为文书核验码中的 32 位（或完整的 64 位）十六进制数（0-9、a-f）。");
         var paperNumber = UserInput.Optional(number);
         // The caller has no post, so papers of every area are searched. Only the paper with this digest matches.
         foreach (var kind in kinds)

@@ -7,7 +7,7 @@ internal static class FactForm
     public static Refusal? CheckRequiredFacts(PaperKind kind, IReadOnlyList<Field> facts)
     {
         var missing = kind.RequiredFields.Except(facts.Where(fact => !string.IsNullOrWhiteSpace(fact.Value)).Select(fact => fact.Label)).ToList();
-        return missing.Count == 0 ? null : Refusal.Of("fact-missing", $"《{kind.Name}》须写明{string.Join("、", missing)}，现在还没有填写，请补充后再办理。");
+        return missing.Count == 0 ? null : Refusal.Of("fact-missing", $"《{kind.Name}》须写明{string.Join("、", missing)}，目前尚未填写，请补充后再办理。");
     }
 
     /// <summary>Builds the form. If nobody signs in it, agency and date are printed below.</summary>

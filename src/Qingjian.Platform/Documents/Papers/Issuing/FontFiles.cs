@@ -40,7 +40,7 @@ internal sealed class FontFiles(MainDatabase database, IOptions<FontOptions> opt
     /// <param name="content">A seekable stream.</param>
     public static async Task<Outcome<UploadedFont>> Examine(Stream content, CancellationToken ct)
     {
-        var notFont = Refusal.OfField("font-kind", "file", "这不是字体文件，或者文件不完整。请上传 .ttf、.ttc 或者 .otf 文件；压缩包请先解压。");
+        var notFont = Refusal.OfField("font-kind", "file", "这不是字体文件，或文件不完整。请上传 .ttf、.ttc 或 .otf 文件；压缩包请先解压。");
         var head = new byte[4];
         await content.ReadAtLeastAsync(head, head.Length, throwOnEndOfStream: false, ct);
         // The signatures of TrueType, Apple's TrueType, OpenType and a font collection.
@@ -54,13 +54,13 @@ internal sealed class FontFiles(MainDatabase database, IOptions<FontOptions> opt
             await using (var copy = File.Create(path))
                 await content.CopyToAsync(copy, ct);
             if (await RunTool("fc-scan", ["--format=%{family}\t%{lang}\n", path], ct) is not { } output)
-                return Refusal.Of("font-no-printer", "服务器没有安装 LibreOffice，用不上字体文件。请先按安装手册安装。");
+                return Refusal.Of("font-no-printer", "服务器未安装 LibreOffice，无法使用字体文件。请先按安装手册安装。");
             var fonts = output.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => line.Split('\t')).ToList();
             if (fonts.Count == 0)
                 return notFont;
             var names = fonts.Where(font => font[^1].Split('|').Contains("zh-cn")).SelectMany(font => SplitNames(font[0])).Distinct().ToList();
             if (names.Count == 0)
-                return Refusal.OfField("font-not-chinese", "file", "这个字体缺少常用的简体汉字，不能用于文书。请换一个中文字体。");
+                return Refusal.OfField("font-not-chinese", "file", "该字体缺少常用的简体汉字，不能用于文书。请更换中文字体。");
             content.Position = 0;
             return new UploadedFont { Sha256 = Convert.ToHexStringLower(await SHA256.HashDataAsync(content, ct)), Families = string.Join(',', names) };
         }

@@ -6,7 +6,7 @@ namespace Qingjian.Platform.Documents.Papers.Issuing;
 /// <summary>The agency whose templates and numbers the caller sees, and its kinds of papers today.</summary>
 internal sealed class OwnAgency(PlatformDb db, IAgencies agencies, IPaperCatalogue catalogue, IEnumerable<PaperOutline> outlines)
 {
-    public static readonly Refusal NoAgency = Refusal.Of("no-agency", "您的岗位不属于制作文书的生态环境局。请先在“机构”中登记，或者切换岗位。");
+    public static readonly Refusal NoAgency = Refusal.Of("no-agency", "您的岗位不属于制作文书的生态环境局。请先在“机构”中登记，或切换岗位。");
 
     // A report is no paper of enforcement, and has a layout of its own.
     private const string ReportCode = "REPORT";

@@ -8,7 +8,7 @@ internal sealed class PaperFaces(IOptions<FontOptions> options, ILogger<PaperFac
 {
     /// <summary>The message when there is no Chinese font at all, with what to do.</summary>
     public const string NoFont =
-        "本机没有中文字体，不能生成 PDF。请系统管理员在“系统设置”里上传字体，或者在服务器上执行 apt-get install fonts-noto-cjk fonts-arphic-ukai";
+        "本机没有中文字体，不能生成 PDF。请系统管理员在“系统设置”中上传字体，或在服务器上执行 apt-get install fonts-noto-cjk fonts-arphic-ukai";
 
     private static readonly string[] Song = ["宋体", "SimSun", "STSong", "Noto Serif CJK SC", "Source Han Serif SC", "FandolSong", "AR PL UMing CN"];
     private static readonly string[] Hei =
@@ -75,7 +75,7 @@ internal sealed class PaperFaces(IOptions<FontOptions> options, ILogger<PaperFac
         var substitutions = table.Where(each => !each.Alike).Select(each => $"{each.Face.Name}→{each.By}").ToList();
         var warning =
             NoneInstalled ? NoFont
-            : substitutions.Count > 0 ? $"PDF 中用别的字体代替：{string.Join("，", substitutions)}。请在“系统设置”里上传单位已获授权的字体文件。"
+            : substitutions.Count > 0 ? $"PDF 中用其他字体代替：{string.Join("，", substitutions)}。请在“系统设置”中上传单位已获授权的字体文件。"
             : "";
         if (warning != lastWarning && warning.Length > 0)
             log.LogWarning("{Fonts}", warning);

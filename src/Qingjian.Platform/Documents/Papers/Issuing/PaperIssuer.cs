@@ -128,7 +128,7 @@ internal sealed class PaperIssuer(
     private static Refusal RefuseMisfit(string title, PaperTemplate template, IReadOnlyList<FormFault> conflicts) =>
         Refusal.Of(
             "template-misfit",
-            $"《{title}》不能按本局的模板（第{template.Edition}版）制作：{string.Concat(conflicts.Take(3).Select(each => each.Text))}请法制审核人员在“文书模板”中修改设置，或者停用这一版。"
+            $"《{title}》不能按本局的模板（第{template.Edition}版）制作：{string.Concat(conflicts.Take(3).Select(each => each.Text))}请法制审核人员在“文书模板”中修改设置，或停用该版本。"
         );
 
     private static string Digest(byte[] bytes) => Convert.ToHexStringLower(SHA256.HashData(bytes));

@@ -65,7 +65,7 @@ public sealed class PdfConverter : IDisposable
         if (LibreOffice.Find()?.Program is not { } soffice)
             return Refusal.Of(
                 "no-libreoffice",
-                $"本机没有安装 LibreOffice，不能生成 PDF。请管理员{LibreOffice.AdviseInstallation()}；也可以下载 Word 文档或者使用浏览器打印。"
+                $"本机未安装 LibreOffice，不能生成 PDF。请管理员{LibreOffice.AdviseInstallation()}；也可以下载 Word 文档或使用浏览器打印。"
             );
         var table = await faces.Refresh(ct);
         if (faces.NoneInstalled)
@@ -88,13 +88,13 @@ public sealed class PdfConverter : IDisposable
                     ct
                 );
             if (!await Run(soffice, work.FullName, sources, onProgress, ct))
-                return Refusal.Of("pdf-failed", "生成 PDF 超时或者失败，请稍后再试；也可以下载 Word 文档。");
+                return Refusal.Of("pdf-failed", "生成 PDF 超时或失败，请稍后再试；也可以下载 Word 文档。");
             Directory.CreateDirectory(Path.Combine(database.Folder, "pdf"));
             foreach (var source in sources)
             {
                 var pdfPath = Path.ChangeExtension(source, ".pdf");
                 if (!File.Exists(pdfPath))
-                    return Refusal.Of("pdf-failed", "生成 PDF 失败，请下载 Word 文档，并告诉系统管理员检查 LibreOffice。");
+                    return Refusal.Of("pdf-failed", "生成 PDF 失败，请下载 Word 文档，并告知系统管理员检查 LibreOffice。");
                 // The temporary folder may be on another disk, so the file is copied and then renamed. Nobody may read a partial copy.
                 var cachePath = CachePath(Path.GetFileNameWithoutExtension(source));
                 var part = $"{cachePath}.{NewId.Make()}.part";

@@ -117,7 +117,7 @@ public static class ReadPaper
     /// <summary>The OFD as it was stamped, or why there is none.</summary>
     public static async Task<Outcome<FileContentHttpResult>> LoadStampedOfd(ModuleDb db, Paper paper, CancellationToken ct) =>
         await LoadStampedFile(db, paper, ofd: true, ct)
-        ?? Refusal.Of("paper-unstamped", "这份文书没有加盖电子印章，没有 OFD 文件。").WithStatus(StatusCodes.Status404NotFound);
+        ?? Refusal.Of("paper-unstamped", "该文书未加盖电子印章，没有 OFD 文件。").WithStatus(StatusCodes.Status404NotFound);
 
     /// <summary>The file for an addressee who has a single link to the paper: the stamped PDF, or else the DOCX.</summary>
     public static async Task<Outcome<FileContentHttpResult>> LoadAsSent(ModuleDb db, Paper paper, CancellationToken ct) =>
@@ -129,7 +129,7 @@ public static class ReadPaper
             return null;
         var file = (await db.LoadStampedFiles(stamped, ct)).Download($"{FileNameOf(paper)}（{(paper.CancelledReason is null ? "已盖章" : "已作废")}）", ofd);
         if (Convert.ToHexStringLower(SHA256.HashData(file.FileContents.Span)) != (ofd ? stamped.OfdSha256 : stamped.PdfSha256))
-            return Refusal.Of("paper-damaged", "保存的文件与盖章时的摘要不符，不能下载。请系统管理员核验并从备份恢复。");
+            return Refusal.Of("paper-damaged", "保存的文件与盖章时的校验值不符，不能下载。请系统管理员核验并从备份恢复。");
         return file;
     }
 

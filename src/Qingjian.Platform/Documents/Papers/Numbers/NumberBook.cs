@@ -153,7 +153,7 @@ public sealed partial class NumberBook(IPaperCatalogue catalogue, IEnumerable<IE
             || await db.Set<NumberForm>().AnyAsync(each => each.Lead == lead && (each.Kind != kind || each.Division != division), ct)
             || await db.Set<PaperNumber>().AnyAsync(each => each.Number.StartsWith(prefix) && (each.Kind != kind || each.Division != division), ct)
         )
-            return Refusal.OfField("number-form-taken", field, $"“{lead}”已用于另一种文书或者另一个机关，文号会重复。请换一个代字。");
+            return Refusal.OfField("number-form-taken", field, $"“{lead}”已用于另一种文书或另一个机关，文号会重复。请更换代字。");
         var form = await db.Set<NumberForm>().FindAsync([division, kind], ct)
             ?? db.Add(
                 new NumberForm
@@ -172,7 +172,7 @@ public sealed partial class NumberBook(IPaperCatalogue catalogue, IEnumerable<IE
     public async Task<string> Reserve(ModuleDb db, Agency agency, string code, string paperId, CancellationToken ct)
     {
         var number = await TakeNextNumber(db, agency, catalogue.PapersOn(db.Today).First(kind => kind.Code == code), paperId, db.Today.Year, ct);
-        db.Set<PaperNumber>().Local.Single(each => each.PaperId == paperId).CancelledReason = "已在现场取号，文书没有送达";
+        db.Set<PaperNumber>().Local.Single(each => each.PaperId == paperId).CancelledReason = "已在现场取号，文书未送达";
         return number;
     }
 

@@ -18,14 +18,14 @@ public sealed class NumberCheck
     /// <summary>When they were restored.</summary>
     public DateTimeOffset RestoredAt { get; init; }
 
-    internal string DescribeCause() => $"数据已从备份恢复，{BeijingTime.ClockOf(BackupAt):yyyy-MM-dd HH:mm} 以后发出的文书不在系统里";
+    internal string DescribeCause() => $"数据已从备份恢复，{BeijingTime.ClockOf(BackupAt):yyyy-MM-dd HH:mm} 以后发出的文书不在系统中";
 
     internal string GetPagePath() => $"/opening/agency?id={Id}&field=numbers";
 
     internal Refusal ToRefusal(Agency agency) =>
         Refusal.Of(
             "numbers-restored",
-            $"{DescribeCause()}，现在编号可能重号。请安全管理员先在“机关信息和文号”中核对{agency.Name}已用的文号；那以后办的事要补录。"
+            $"{DescribeCause()}，现在编号可能重号。请安全管理员先在“机关信息和文号”中核对{agency.Name}已用的文号；此后办理的事项须补录。"
         ) with
         {
             Path = GetPagePath(),

@@ -113,7 +113,7 @@ internal static class ChangeTemplates
     }
 
     private static Refusal RefuseFaults(IReadOnlyList<string> faults) =>
-        new Refusal("template-faults", $"模板有{faults.Count}处须修改，没有保存。", new Dictionary<string, string[]> { ["file"] = [.. faults.Take(50)] });
+        new Refusal("template-faults", $"模板有{faults.Count}处须修改，未保存。", new Dictionary<string, string[]> { ["file"] = [.. faults.Take(50)] });
 
     private static async Task<Refusal?> SetInForce(
         string id,
@@ -130,9 +130,9 @@ internal static class ChangeTemplates
         if (ownAgency.CheckMayManage(kind.Head.Agency) is { } notAllowed)
             return notAllowed;
         if (template.InForce == inForce)
-            return Refusal.Of("template-state", $"这一版{(inForce ? "已经启用" : "没有启用")}，请刷新后核对。");
+            return Refusal.Of("template-state", $"该版本{(inForce ? "已经启用" : "未启用")}，请刷新后核对。");
         if (inForce && (await examples.AddExample(kind, paperId: null, ct)).Review(template.Docx, template.Setup).Faults is [var first, ..] faults)
-            return Refusal.Of("template-incomplete", $"这一版还有{faults.Count}处须处理，不能启用。{first.Text}");
+            return Refusal.Of("template-incomplete", $"该版本还有{faults.Count}处须处理，不能启用。{first.Text}");
         if (inForce && await check.Check(template, kind.Head.Agency, ct) is { } refusal)
             return refusal;
         var former = db.Set<PaperTemplate>().Where(each => each.Division == template.Division && each.Code == template.Code && each.InForce);

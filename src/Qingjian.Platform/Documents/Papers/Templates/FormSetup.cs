@@ -11,24 +11,24 @@ internal sealed record FormSetup(IReadOnlyList<FormBlank> Blanks, IReadOnlyList<
     public Refusal? Check(IReadOnlyList<FormLine> lines, IReadOnlyCollection<string> fields)
     {
         if (Blanks is not { Count: <= MaxBlanks } || Lines is null || Blanks.Any(blank => blank?.Text?.Length > MaxText))
-            return Refusal.Of("template-setup", $"一份模板最多有{MaxBlanks}个空，每处固定文字不超过{MaxText}个字。");
+            return Refusal.Of("template-setup", $"一份模板最多有{MaxBlanks}个填空项，每处固定文字不超过{MaxText}个字。");
         if (!Blanks.All(Fits) || Lines.Any(each => each is null || !HasLine(each.Line)) || Lines.DistinctBy(each => each.Line).Count() < Lines.Count)
-            return Refusal.Of("template-setup", "设置与模板的文字对不上，请刷新后重新设置。");
+            return Refusal.Of("template-setup", "设置与模板的文字不一致，请刷新后重新设置。");
         var ordered = Blanks.OrderBy(blank => (blank.Line, blank.Start)).ToList();
         if (
             ordered
                 .Zip(ordered.Skip(1))
                 .Any(pair => pair.First.Line == pair.Second.Line && pair.First.Start + Math.Max(pair.First.Length, 1) > pair.Second.Start)
         )
-            return Refusal.Of("template-setup", "两个空不能重叠，请重新选择文字。");
+            return Refusal.Of("template-setup", "两个填空项不能重叠，请重新选择文字。");
         if (Rest == RestPlace.AfterLine ? !IsInText(RestAfter ?? -1) : Rest is not (RestPlace.Beside or RestPlace.Nowhere))
             return Refusal.Of("template-setup", "请选择正文的一段，其余内容印在它之后。");
         if (Lines.Any(each => each.Adds is not null && !IsInText(each.Line)))
             return Refusal.Of("template-setup", "页眉、页脚和文本框中不能加印内容，请选择正文的一段。");
         if (Lines.Any(each => FormLists.IsColumn(each.Adds)) || Blanks.Any(blank => FormLists.IsColumn(blank.Field) && !IsWholeCell(blank)))
-            return Refusal.Of("template-setup", "以“各行”开头的内容是清单的一列，请选给表格中的空单元格。");
+            return Refusal.Of("template-setup", "以“各行”开头的内容是清单的一列，请指定给表格中的空单元格。");
         var named = Blanks.Select(blank => blank.Field).Concat(Lines.SelectMany(each => new[] { each.Adds, each.OnlyWith })).OfType<string>();
-        return named.Except(fields).FirstOrDefault() is { } unknown ? Refusal.Of("template-setup", $"这种文书没有“{unknown}”这项内容，请重新选择。") : null;
+        return named.Except(fields).FirstOrDefault() is { } unknown ? Refusal.Of("template-setup", $"该文书没有“{unknown}”这项内容，请重新选择。") : null;
 
         bool HasLine(int line) => line >= 0 && line < lines.Count;
         bool IsInText(int line) => HasLine(line) && !lines[line].IsAside;

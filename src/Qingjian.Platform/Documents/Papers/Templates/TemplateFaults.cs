@@ -24,8 +24,8 @@ internal static partial class TemplateFaults
 
     // In half points.
     private const int MinFontSize = 12;
-    public const string UnreadableFault = "文件不是 Word 文档，或者已经损坏。请用 Word 或者 WPS 打开，另存为“Word 文档（*.docx）”。";
-    private const string MacrosFault = "文件含有宏，或者是模板格式。请另存为“Word 文档（*.docx）”。";
+    public const string UnreadableFault = "文件不是 Word 文档，或已经损坏。请用 Word 或 WPS 打开，另存为“Word 文档（*.docx）”。";
+    private const string MacrosFault = "文件含有宏，或是模板格式。请另存为“Word 文档（*.docx）”。";
 
     [GeneratedRegex(@"\b(PAGE|NUMPAGES|SECTIONPAGES)\b|\\\*\s*\w+|\s", RegexOptions.IgnoreCase)]
     private static partial Regex PageField { get; }
@@ -36,7 +36,7 @@ internal static partial class TemplateFaults
     public static IReadOnlyList<string> Find(byte[] file, IReadOnlyCollection<string> fields)
     {
         if (file.AsSpan().StartsWith((ReadOnlySpan<byte>)[0xD0, 0xCF, 0x11, 0xE0]))
-            return ["这是 .doc 或者 .wps 格式的文件，或者设有密码。请去掉密码，另存为“Word 文档（*.docx）”。"];
+            return ["这是 .doc 或 .wps 格式的文件，或设有密码。请去掉密码，另存为“Word 文档（*.docx）”。"];
         try
         {
             var faults = CheckPackage(file, out var canOpen);
@@ -52,12 +52,12 @@ internal static partial class TemplateFaults
                 parts.Sum(part => part.Descendants<W.Paragraph>().Count()) > MaxParagraphs
                 || parts.Sum(part => part.Descendants<W.Run>().Sum(run => run.ChildElements.Count)) > MaxRuns
             )
-                return [$"文件过长，最多{MaxParagraphs}段。请只保留这一种文书的表式，删去其他文书和制作说明。"];
+                return [$"文件过长，最多{MaxParagraphs}段。请只保留该种文书的表式，删去其他文书和制作说明。"];
             return [.. faults.Concat(CheckFormatting(main, parts)).Concat(CheckText(main, fields)).Distinct()];
         }
         catch (NotSupportedException)
         {
-            return ["自动编号的样式不常用。请改用“1.”“一、”“①”等样式，或者直接输入序号。"];
+            return ["自动编号的样式不常用。请改用“1.”“一、”“①”等样式，或直接输入序号。"];
         }
         catch (Exception fault)
             when (fault
@@ -80,7 +80,7 @@ internal static partial class TemplateFaults
         using var zip = new ZipArchive(new MemoryStream(file));
         canOpen = zip.Entries.Count <= MaxParts && zip.Entries.Sum(entry => (double)entry.Length) <= MaxUnpacked;
         if (!canOpen)
-            return ["文件解开后超过 8 MB，或者部件过多。请删去模板不需要的内容。"];
+            return ["文件解压后超过 8 MB，或部件过多。请删去模板不需要的内容。"];
         var faults = new HashSet<string>();
         foreach (var entry in zip.Entries)
         {
@@ -107,15 +107,15 @@ internal static partial class TemplateFaults
         element.LocalName switch
         {
             "Relationship" when element.GetAttribute("Type")?.EndsWith("/attachedTemplate", StringComparison.Ordinal) == true =>
-                "文件附加了另一个 Word 模板（.dotx 或者 .dotm）。请在“开发工具”的“文档模板”中清空模板路径，或者把内容复制到从这里下载的模板中。",
+                "文件附加了另一个 Word 模板（.dotx 或 .dotm）。请在“开发工具”的“文档模板”中清空模板路径，或将内容复制到从此处下载的模板中。",
             "Relationship" when element.GetAttribute("TargetMode") == "External" =>
                 $"含有外部链接（{Truncate(element.GetAttribute("Target") ?? "")}）。请取消超链接，图片请直接插入而不是链接。",
             _ when !element.NamespaceURI.Contains("wordprocessingml", StringComparison.Ordinal) => null,
             "ins" or "del" or "moveFrom" or "moveTo" or "rPrChange" or "pPrChange" or "sectPrChange" or "tblPrChange" =>
-                "含有未处理的修订。请在“审阅”中接受或者拒绝所有修订。",
+                "含有未处理的修订。请在“审阅”中接受或拒绝所有修订。",
             "commentReference" => "含有批注。请在“审阅”中删除所有批注。",
-            "footnoteReference" or "endnoteReference" => "含有脚注或者尾注。请改为正文或者页脚中的文字。",
-            "altChunk" or "object" or "subDoc" or "control" or "dataBinding" or "mailMerge" => "含有嵌入的对象、控件或者邮件合并。请删除，或者改为图片。",
+            "footnoteReference" or "endnoteReference" => "含有脚注或尾注。请改为正文或页脚中的文字。",
+            "altChunk" or "object" or "subDoc" or "control" or "dataBinding" or "mailMerge" => "含有嵌入的对象、控件或邮件合并。请删除，或改为图片。",
             "sym" when !FormLine.IsBoxSymbol(element.GetAttribute("font", element.NamespaceURI), element.GetAttribute("char", element.NamespaceURI)) =>
                 "含有符号字体中的字符。请改用普通文字。",
             _ => null,
@@ -132,14 +132,14 @@ internal static partial class TemplateFaults
         var all = parts.Concat(styles).SelectMany(part => part.Descendants()).ToList();
         var fields = string.Concat(all.Select(ReadFieldCode));
         if (PageField.Replace(fields, "") is { Length: > 0 } other)
-            yield return $"含有页码以外的域（{Truncate(other)}），打开时内容会变。请改为文字或者占位符。";
+            yield return $"含有页码以外的域（{Truncate(other)}），打开时内容会变。请改为文字或占位符。";
         // A value takes the formatting of its blank, which may be mere spaces or an empty cell.
         var runFormats = all.Where(each =>
             each is W.StyleRunProperties or W.ParagraphMarkRunProperties { Parent.Parent: W.Paragraph { Parent: W.TableCell, InnerText: "" } }
             || each is W.RunProperties { Parent: W.Run run } format && (run.InnerText.Trim().Length > 0 || format.Underline is not null)
         );
         if (runFormats.SelectMany(each => each.ChildElements).Any(IsIllegible))
-            yield return "有白色、过小或者带删除线的文字。请改为能够看清的字体。";
+            yield return "有白色、过小或带删除线的文字。请改为能够看清的字体。";
         if (
             parts
                 .Concat(ListApplicableStyles(main, parts))
@@ -191,7 +191,7 @@ internal static partial class TemplateFaults
         var lines = FormLine.ListAll(main);
         if (lines.Find(line => line.Text.Length > MaxParagraphLength) is { } overlong)
         {
-            yield return $"“{Truncate(overlong.Text)}”这一段超过{MaxParagraphLength}个字，请分段。";
+            yield return $"“{Truncate(overlong.Text)}”所在段落超过{MaxParagraphLength}个字，请分段。";
             yield break;
         }
         foreach (var name in BuildSetup(lines).Blanks.Select(blank => blank.Field!).Except(fields))

@@ -72,17 +72,12 @@ internal sealed class IssuedSeal
         if (file.Length > MaxBytes || Malformed.OrNull(() => Parse(file)) is not { Version: 1 or 4 or 5, View.Name.Length: > 0 } seal)
             return Refusal.Of(
                 "seal-file",
-                "所选文件里读不出电子印章。请向制章单位索取符合 GB/T 38540 的印章文件（一般是 .esl，不超过 1 MB）；图片、证书和压缩包都不是。"
+                "所选文件中未识别到电子印章。请向制章单位索取符合 GB/T 38540 的印章文件（一般是 .esl，不超过 1 MB）；图片、证书和压缩包均不是印章文件。"
             );
         if (Malformed.OrNull(() => seal.maker.Verifies(seal.signedContent, seal.signature) ? seal : null) is null)
-            return Refusal.Of(
-                "seal-maker-signature",
-                "制章人的签名没有通过验证：文件被改动过，或者签名算法不受支持。请向制章单位重新索取国密 SM2 的印章文件。"
-            );
+            return Refusal.Of("seal-maker-signature", "制章人的签名未通过验证：文件被改动过，或签名算法不受支持。请向制章单位重新索取国密 SM2 的印章文件。");
         // Real seals outlive their maker's certificate, and some are dated before it.
-        return seal.madeAt > seal.maker.View.NotAfter
-            ? Refusal.Of("seal-maker-certificate", "制作这枚印章时，制章人的证书已经到期。请制章单位重新制作。")
-            : seal;
+        return seal.madeAt > seal.maker.View.NotAfter ? Refusal.Of("seal-maker-certificate", "制作该印章时，制章人的证书已经到期。请制章单位重新制作。") : seal;
     }
 
     /// <summary>Why the holder of a certificate cannot use the seal at that instant; null when he can.</summary>
@@ -90,11 +85,11 @@ internal sealed class IssuedSeal
         at > View.NotAfter
             ? Refusal.Of("seal-expired", $"印章已于{SignerCertificate.FormatMinute(View.NotAfter)}到期。请向制章单位办理续期，再由局领导导入新的印章文件。")
         : at < View.NotBefore
-            ? Refusal.Of("seal-early", $"印章从{SignerCertificate.FormatMinute(View.NotBefore)}起才有效。请届时再办；已过这个时间的，请核对服务器的时钟。")
+            ? Refusal.Of("seal-early", $"印章自{SignerCertificate.FormatMinute(View.NotBefore)}起生效。请届时办理；如已过该时间，请核对服务器的时钟。")
         : !ListsCertificate(user)
             ? Refusal.Of(
                 "seal-certificate-unlisted",
-                $"OFD 签名密钥的证书（序列号 {user.View.Serial}）不在印章的证书列表里。请局领导选用申领印章时所用的密钥；换过证书的，请制章单位重新制章后再导入。"
+                $"OFD 签名密钥的证书（序列号 {user.View.Serial}）不在印章的证书列表中。请局领导选用申领印章时所用的密钥；如换过证书，请制章单位重新制章后再导入。"
             )
         : null;
 

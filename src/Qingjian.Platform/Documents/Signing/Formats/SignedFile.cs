@@ -36,26 +36,26 @@ public sealed record SignatureCheck(SignatureVerdict Verdict, string Message, Ce
 {
     internal static readonly SignatureCheck Changed = new(
         SignatureVerdict.Changed,
-        "这个文件在盖章之后被改动、另存过，或者已经损坏，不能当作原件使用。请向制作机关索取原件。"
+        "该文件在盖章之后被改动、另存过，或已经损坏，不能当作原件使用。请向制作机关索取原件。"
     );
     internal static readonly SignatureCheck NoSignature = new(
         SignatureVerdict.NoSignature,
-        "这个文件里没有电子签名，即使看得到红章，也只是图片。扫描件和打印生成的文件都是这样，请改用收到的原文件，或者用文书上的核验码核验。"
+        "该文件中没有电子签名，即使显示红色印章，也只是图片。扫描件和打印生成的文件均属此类，请改用收到的原文件，或用文书上的核验码核验。"
     );
     internal static readonly SignatureCheck Foreign = new(
         SignatureVerdict.Foreign,
-        "这个文件的签名不是用本系统登记的印章证书作出的，印章上的名称相同也不能说明它属实。请向文书上写明的机关核实。"
+        "该文件的签名不是用本系统登记的印章证书作出的，印章上的名称相同也不能说明它属实。请向文书上写明的机关核实。"
     );
     internal static readonly SignatureCheck Unreadable = new(
         SignatureVerdict.Unreadable,
-        "这不是 PDF 或者 OFD 文件，或者文件已经损坏。请选择收到的原文件；压缩包请先解压。"
+        "这不是 PDF 或 OFD 文件，或文件已经损坏。请选择收到的原文件；压缩包请先解压。"
     );
 
     /// <summary>The verdict on a file whose signature is valid.</summary>
     internal static SignatureCheck OfSigned(SignerCertificate signer, DateTimeOffset at, bool appended)
     {
         var (verdict, message) =
-            appended ? (SignatureVerdict.Appended, "这个文件在盖章之后被追加了内容（例如批注、页面或者别的签名），看到的可能与盖章时不同。请以原件为准。")
+            appended ? (SignatureVerdict.Appended, "该文件在盖章之后被追加了内容（例如批注、页面或其他签名），看到的可能与盖章时不同。请以原件为准。")
             : signer.CheckValidAt(at) is not null ? (SignatureVerdict.OutOfValidity, "文件没有改动，但盖章的时间不在证书的有效期内。请向制作机关核实。")
             : (SignatureVerdict.Whole, "文件自盖章以来没有任何改动。");
         return new(verdict, message + (signer.View.Trial ? "所用的是试用（自签名）证书，未经电子认证机构认证。" : ""), signer.View, at);

@@ -43,8 +43,8 @@ internal static class AddSigningKey
             "key-missing",
             "files",
             files.Keys.Count == 0
-                ? "没有找到私钥，请选择 PFX 或者 P12 文件。密钥是在本系统生成的，请在那把密钥上点“导入证书”。"
-                : "这把私钥不能使用。请向电子认证机构申请 SM2、ECDSA P-256 或者 2048 至 4096 位 RSA 的证书。"
+                ? "未找到私钥，请选择 PFX 或 P12 文件。如密钥由本系统生成，请在该密钥上点击“导入证书”。"
+                : "该私钥不能使用。请向电子认证机构申请 SM2、ECDSA P-256 或 2048 至 4096 位 RSA 的证书。"
         );
         foreach (var key in files.Keys.Select(each => Malformed.OrNull(() => StoredKey.Of(each))).OfType<StoredKey>())
             if ((await CertificateChoice.FindMatching(files.Certificates, current: null, key.Signer, db.Now, ct)).Try(out var certificate, out why))

@@ -11,7 +11,7 @@ internal static class CertificateChoice
     public static readonly Refusal Mismatch = Refusal.OfField(
         "certificate-mismatch",
         "files",
-        "证书与这把密钥不配对，没有保存。请核对它是不是为这把密钥签发的；拿到两张证书的，请选签名证书。"
+        "证书与该密钥不配对，未保存。请核对证书是否为该密钥签发的；如收到两张证书，请选择签名证书。"
     );
 
     public static byte[] CreateChallenge() => [.. "Qingjian key test "u8, .. RandomNumberGenerator.GetBytes(16)];
@@ -46,7 +46,7 @@ internal static class CertificateChoice
             : Refusal.OfField(
                 "certificate-unfit",
                 "files",
-                "没有找到可以签名的证书。请选择签名证书（不是加密证书或者根证书），算法应为 SM2、ECDSA P-256 或者 2048 至 4096 位的 RSA。"
+                "未找到可以签名的证书。请选择签名证书（不是加密证书或根证书），算法应为 SM2、ECDSA P-256 或 2048 至 4096 位的 RSA。"
             );
     }
 

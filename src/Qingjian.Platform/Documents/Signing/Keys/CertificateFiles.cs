@@ -31,12 +31,12 @@ internal sealed partial record CertificateFiles(List<X509Certificate> Certificat
                 : new(FromDer(binary), [])
             );
             if (read is null && (isPfx || text.Contains("ENCRYPTED", StringComparison.Ordinal)))
-                return Refusal.OfField("certificate-password", "password", "文件打不开：口令不对，或者它的加密方式不受支持。请核对电子认证机构给的口令。");
+                return Refusal.OfField("certificate-password", "password", "文件无法打开：密码不正确，或其加密方式不受支持。请核对电子认证机构提供的密码。");
             if (read is null or { Certificates: [], Keys: [] })
                 return Refusal.OfField(
                     "certificate-file",
                     "files",
-                    "所选文件里读不出证书。请选择电子认证机构发回的 CER、P7B、PEM 或者 PFX 文件；压缩包请先解压。"
+                    "所选文件中未识别到证书。请选择电子认证机构发回的 CER、P7B、PEM 或 PFX 文件；压缩包请先解压。"
                 );
             found.Certificates.AddRange(read.Certificates);
             found.Keys.AddRange(read.Keys);

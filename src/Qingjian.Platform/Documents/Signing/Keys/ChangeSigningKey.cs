@@ -37,7 +37,7 @@ internal static class ChangeSigningKey
             offered.Add(current.Own);
         if (!(await CertificateChoice.FindMatching(offered, current, signers.CreateSigner(row), db.Now, ct)).Try(out var certificate, out why))
             return why == CertificateChoice.Mismatch && files.Keys.Count > 0
-                ? Refusal.OfField(why.Code, "files", "这个文件里是另一把密钥。请用“添加密钥”导入它，再为印章换用新密钥。")
+                ? Refusal.OfField(why.Code, "files", "该文件中是另一把密钥。请用“添加密钥”导入，再为印章换用新密钥。")
                 : why;
         return row.SetCertificate(certificate, db.Now) is { } refusal ? refusal : await row.Commit(db, "certify", "导入印章证书", ct);
     }

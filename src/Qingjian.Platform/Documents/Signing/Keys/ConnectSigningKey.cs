@@ -14,7 +14,7 @@ internal static class ConnectSigningKey
     internal sealed record Request(
         [FormField("名称", MaxLength = 50)] string Name,
         SigningKeyKind Kind,
-        [FormField("PIN 或者访问令牌", MaxLength = 4000)] string Secret,
+        [FormField("PIN 或访问令牌", MaxLength = 4000)] string Secret,
         string? Device = null,
         [FormField("服务地址", Optional = true)] string? Address = null,
         [FormField("令牌名称", Optional = true)] string? TokenLabel = null,

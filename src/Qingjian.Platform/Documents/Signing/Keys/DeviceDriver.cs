@@ -22,10 +22,10 @@ internal sealed class DeviceDriver(string path, TimeSpan timeout) : IDisposable
 
     public static readonly Refusal PinRefused = Refusal.Of(
         "signing-pin",
-        "签名设备不接受保存的 PIN，或者只剩最后一次机会。为免设备被锁，系统不再尝试。请在“签名密钥”中点“重新连接”，输入正确的 PIN。"
+        "签名设备不接受保存的 PIN，或只剩最后一次机会。为免设备被锁，系统不再尝试。请在“签名密钥”中点击“重新连接”，输入正确的 PIN。"
     );
 
-    private static readonly Refusal NoResponse = Refusal.Of(UnavailableCode, "签名设备没有响应。请检查它的连接，或者拔下后重新插上，然后再试。");
+    private static readonly Refusal NoResponse = Refusal.Of(UnavailableCode, "签名设备没有响应。请检查设备连接，或拔下后重新插上，然后再试。");
     private static readonly Pkcs11InteropFactories Factories = new();
 
     private readonly SemaphoreSlim mutex = new(1);
@@ -99,11 +99,11 @@ internal sealed class DeviceDriver(string path, TimeSpan timeout) : IDisposable
                 .Where(each => each.Token.TokenFlags.TokenInitialized)
                 .ToList();
             if (tokens.Count == 0)
-                return Refusal.Of(UnavailableCode, "没有找到签名设备。请确认它已插在服务器上（密码机已经连通），然后再试。");
+                return Refusal.Of(UnavailableCode, "未找到签名设备。请确认设备已插在服务器上（密码机已经连通），然后再试。");
             if (tokens.FindAll(each => login.Token.Length == 0 || each.Token.Label == login.Token) is not [var found])
                 return Refusal.Of(
                     UnavailableCode,
-                    $"不能确定所需的签名设备。现在接着的是：{string.Join('、', tokens.Select(each => each.Token.Label))}。请核对令牌名称。"
+                    $"不能确定所需的签名设备。当前连接的设备：{string.Join('、', tokens.Select(each => each.Token.Label))}。请核对令牌名称。"
                 );
             // Closing the only session logs out.
             using var session = found.Slot.OpenSession(SessionType.ReadOnly);
@@ -116,11 +116,11 @@ internal sealed class DeviceDriver(string path, TimeSpan timeout) : IDisposable
         }
         catch (Pkcs11Exception fault)
         {
-            return Refusal.Of(UnavailableCode, $"签名设备报告故障（{fault.RV}）。请检查它的连接后再试；仍然不行的，请把括号里的代码告诉设备厂商。");
+            return Refusal.Of(UnavailableCode, $"签名设备报告故障（{fault.RV}）。请检查设备连接后再试；如问题持续，请将括号中的代码告知设备厂商。");
         }
         catch (Exception fault) when (fault is UnmanagedException or LibraryArchitectureException or DllNotFoundException)
         {
-            return Refusal.Of(UnavailableCode, "签名设备的驱动加载不了。请运维人员核对服务器配置 Signing:Devices 中的路径，以及驱动是否适合这台服务器。");
+            return Refusal.Of(UnavailableCode, "签名设备的驱动无法加载。请运维人员核对服务器配置 Signing:Devices 中的路径，以及驱动是否适合该服务器。");
         }
     }
 
@@ -139,8 +139,8 @@ internal sealed class DeviceDriver(string path, TimeSpan timeout) : IDisposable
             when (fault.RV is not (CKR.CKR_DEVICE_REMOVED or CKR.CKR_TOKEN_NOT_PRESENT or CKR.CKR_SESSION_HANDLE_INVALID or CKR.CKR_USER_ALREADY_LOGGED_IN))
         {
             return login.StoredAs is null && slot.GetTokenInfo().TokenFlags.UserPinFinalTry
-                ? "签名设备不接受这个 PIN，再错一次就会被锁。请先向保管人核实。"
-                : "签名设备不接受这个 PIN。连续输错会锁住设备，请核实后再输入。";
+                ? "签名设备不接受该 PIN，再次输错将被锁定。请先向保管人核实。"
+                : "签名设备不接受该 PIN。连续输错将锁定设备，请核实后再输入。";
         }
     }
 

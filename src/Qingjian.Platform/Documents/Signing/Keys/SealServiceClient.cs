@@ -19,8 +19,8 @@ internal sealed class SealServiceClient(IOptions<SigningOptions> options) : IDis
 
     public static Refusal? CheckSettings(string address, string token) =>
         !Uri.TryCreate(address, UriKind.Absolute, out var uri) || uri is not { Scheme: "https" or "http", UserInfo: "" }
-            ? Refusal.OfField("signing-address", "address", "请填写签章服务的完整地址，以 https:// 开头，不含账号和口令。")
-        : token.Any(letter => letter is <= ' ' or > '~') ? Refusal.OfField("signing-token", "secret", "访问令牌里有空格或者中文字符，请重新复制。")
+            ? Refusal.OfField("signing-address", "address", "请填写签章服务的完整地址，以 https:// 开头，不含账号和密码。")
+        : token.Any(letter => letter is <= ' ' or > '~') ? Refusal.OfField("signing-token", "secret", "访问令牌中有空格或中文字符，请重新复制。")
         : null;
 
     public SignMessage CreateSigner(string address, string token, string keyId) =>
@@ -39,11 +39,11 @@ internal sealed class SealServiceClient(IOptions<SigningOptions> options) : IDis
             if (answer.StatusCode is HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden)
                 return Refusal.Of("signing-token", "签章服务不接受访问令牌。请向服务方核实，再在“签名密钥”中重新连接。");
             if (!answer.IsSuccessStatusCode)
-                return Unavailable($"没有签名（状态码 {(int)answer.StatusCode}）");
+                return Unavailable($"未签名（状态码 {(int)answer.StatusCode}）");
             var body = await answer.Content.ReadAsByteArrayAsync(ct);
             return Malformed.OrNull(() => JsonElement.Parse(body).GetProperty("signature").GetBytesFromBase64()) is { } signature
                 ? signature
-                : Unavailable("的答复里没有签名");
+                : Unavailable("的答复中没有签名");
         }
         catch (HttpRequestException fault) when (fault.InnerException is RefusedAddressException refused)
         {
@@ -51,12 +51,12 @@ internal sealed class SealServiceClient(IOptions<SigningOptions> options) : IDis
         }
         catch (Exception fault) when (fault is HttpRequestException or OperationCanceledException && !ct.IsCancellationRequested)
         {
-            return Unavailable("连不上，或者没有按时答复");
+            return Unavailable("无法连接，或未按时答复");
         }
     }
 
     private static Refusal Unavailable(string what) =>
-        Refusal.Of(DeviceDriver.UnavailableCode, $"签章服务{what}。请稍后再试；仍然不行的，请向服务方核对地址和密钥名称。");
+        Refusal.Of(DeviceDriver.UnavailableCode, $"签章服务{what}。请稍后再试；如问题持续，请向服务方核对地址和密钥名称。");
 
     private sealed record SignRequest(string KeyId, string Algorithm, byte[] Digest);
 }

@@ -14,7 +14,7 @@ internal sealed class SigningDevices(IOptions<SigningOptions> options) : IDispos
     private static readonly Refusal UnknownDevice = Refusal.OfField(
         DeviceDriver.UnavailableCode,
         "device",
-        "这台服务器没有配置所选的签名设备。请运维人员把它的驱动写入服务器配置 Signing:Devices。"
+        "该服务器没有配置所选的签名设备。请运维人员将其驱动写入服务器配置 Signing:Devices。"
     );
 
     private readonly Dictionary<string, DeviceDriver> drivers = options
@@ -62,7 +62,7 @@ internal sealed class SigningDevices(IOptions<SigningOptions> options) : IDispos
         if (isRsa != (ReadAttribute(session, key.Handle, CKA.CKA_KEY_TYPE).GetValueAsUlong() == (ulong)CKK.CKK_RSA))
             return VerifiedKey.WrongSignature;
         if ((certificate.Algorithm == KeyAlgorithm.Sm2 ? device.Sm2Mechanism : (ulong)(isRsa ? CKM.CKM_RSA_PKCS : CKM.CKM_ECDSA)) is not { } number)
-            return Refusal.Of("signing-mechanism", "用这个设备作 SM2 签名，须由运维人员按厂商的说明，在服务器配置中填写 Sm2Mechanism。");
+            return Refusal.Of("signing-mechanism", "用该设备作 SM2 签名，须由运维人员按厂商的说明，在服务器配置中填写 Sm2Mechanism。");
         using var mechanism = session.Factories.MechanismFactory.Create(number);
         var digest = certificate.DigestToSign(message);
         return session.Sign(mechanism, key.Handle, isRsa ? new DigestInfo(new(NistObjectIdentifiers.IdSha256, DerNull.Instance), digest).GetEncoded() : digest);
@@ -77,7 +77,7 @@ internal sealed class SigningDevices(IOptions<SigningOptions> options) : IDispos
         if (keys.FindAll(each => name.Length == 0 || each.Label == name) is [var only])
             return only;
         var listed = string.Join('、', keys.Select(each => each.Label).DefaultIfEmpty("无"));
-        return Refusal.Of(DeviceDriver.UnavailableCode, $"不能确定所需的密钥。设备里可以签名的密钥：{listed}。请核对设备和密钥名称。");
+        return Refusal.Of(DeviceDriver.UnavailableCode, $"不能确定所需的密钥。设备中可以签名的密钥：{listed}。请核对设备和密钥名称。");
     }
 
     private static List<IObjectHandle> FindObjects(ISession session, CKO kind)

@@ -73,10 +73,10 @@ internal sealed class SigningKeyRow : IVersioned, IDivisionScoped
     }
 
     public Refusal? CheckUsableAt(DateTimeOffset now) =>
-        Retired ? Refusal.Of("key-retired", "这把签名密钥已经停用。请为印章换一把密钥，或者在“签名密钥”中恢复使用。")
+        Retired ? Refusal.Of("key-retired", "该签名密钥已经停用。请为印章换一把密钥，或在“签名密钥”中恢复使用。")
         : PinRefused ? DeviceDriver.PinRefused
         : Certificate() is { } certificate ? certificate.CheckValidAt(now)
-        : Refusal.Of("certificate-missing", "这把密钥尚无证书。请在“签名密钥”中下载证书申请，交给电子认证机构，再导入发回的证书。");
+        : Refusal.Of("certificate-missing", "该密钥尚无证书。请在“签名密钥”中下载证书申请，交给电子认证机构，再导入发回的证书。");
 
     public SigningKeyView View(DateTimeOffset now) =>
         new(Id, Version, Division, Name, Kind, Algorithm, Certificate()?.View, Retired, CheckUsableAt(now)?.Message, Location, TokenLabel, KeyName);

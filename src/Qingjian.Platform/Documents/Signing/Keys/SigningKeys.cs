@@ -25,7 +25,7 @@ public sealed class SigningKeys
     public async Task<Outcome<ISigningKey>> Open(string id, CancellationToken ct)
     {
         if (await AllAreaKeys.FirstOrDefaultAsync(each => each.Id == id, ct) is not { } row)
-            return Refusal.Of("key-unknown", "没有找到这把签名密钥，请为印章重新选择。");
+            return Refusal.Of("key-unknown", "未找到该签名密钥，请为印章重新选择。");
         if (row.CheckUsableAt(db.Now) is { } fault)
             return fault;
         try
@@ -34,7 +34,7 @@ public sealed class SigningKeys
         }
         catch (LostKeyException)
         {
-            return Refusal.Of("key-lost", "密封密钥丢失，签名密钥读不出来。请系统管理员从备份中放回密钥文件。");
+            return Refusal.Of("key-lost", "密封密钥丢失，签名密钥无法读取。请系统管理员从备份中放回密钥文件。");
         }
     }
 

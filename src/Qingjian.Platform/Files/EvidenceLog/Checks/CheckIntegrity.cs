@@ -93,7 +93,7 @@ public sealed class CheckIntegrity
         };
 
         static IntegrityFault ToKeyFault(DataKeyRow key) =>
-            new($"platform_data_key/{key.Number}", Subject: null, "这把数据密钥打不开，用它加密的行因此都显示为不符。请给出密钥目录（集群是主密钥）再核验");
+            new($"platform_data_key/{key.Number}", Subject: null, "该数据密钥无法打开，用它加密的行因此都显示为不符。请给出密钥目录（集群是主密钥）再核验");
     }
 
     /// <summary>Converts a fault of the offline verifier into this program's wording; log files are named relative to the data folder.</summary>

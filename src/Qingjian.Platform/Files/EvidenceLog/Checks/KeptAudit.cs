@@ -46,7 +46,7 @@ internal sealed class KeptAudit(PlatformDb db) : IKeptEvidence
             if (changed.Count == 0)
             {
                 var place = FormattableString.Invariant($"platform_audit/{positions.FirstOrDefault()}-{positions.LastOrDefault()}");
-                check.Add(new IntegrityFault(place, subject, "这一批审计记录与存证时不同", batch.Sha256, root));
+                check.Add(new IntegrityFault(place, subject, "该批审计记录与存证时不同", batch.Sha256, root));
             }
         }
     }

@@ -29,7 +29,7 @@ internal sealed class KeptEntries(PlatformDb db, string folder, long signedCount
                     new IntegrityFault(
                         FormattableString.Invariant($"platform_evidence/log_index={index}"),
                         Subjects.Of(ReadEntry(index)),
-                        "日志中有这一条，数据库里没有它的行"
+                        "日志中有该条记录，数据库中无对应记录"
                     )
                 );
         await check.CheckEachRow("platform_checkpoint", db.Set<KeptCheckpoint>().OrderBy(kept => kept.Hour), kept => kept.Hour, CheckCheckpoint, ct);
@@ -45,7 +45,7 @@ internal sealed class KeptEntries(PlatformDb db, string folder, long signedCount
                     check.Add(new IntegrityFault(place, Subjects.Of(entryBytes) ?? subject, FormattableString.Invariant($"与日志第 {index} 条不同：{fields}")));
             }
             if (row.Salt.Length > 0 && ContentDigest(row) is var found && found != row.Sha256)
-                check.Add(new IntegrityFault(place, subject, "记录内容与摘要不符", row.Sha256, found));
+                check.Add(new IntegrityFault(place, subject, "记录内容与校验值不符", row.Sha256, found));
             return Task.CompletedTask;
         }
 

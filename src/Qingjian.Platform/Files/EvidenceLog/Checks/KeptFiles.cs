@@ -18,7 +18,7 @@ internal sealed class KeptFiles(PlatformDb db) : IKeptEvidence
             file => file.Id,
             (file, place) =>
             {
-                check.Add(new IntegrityFault(place, $"file/{file.Id}", "文件的摘要、大小或者上传人与存证时不同", Expected: null, file.Sha256));
+                check.Add(new IntegrityFault(place, $"file/{file.Id}", "文件的校验值、大小或上传人与存证时不同", Expected: null, file.Sha256));
                 return Task.CompletedTask;
             },
             ct

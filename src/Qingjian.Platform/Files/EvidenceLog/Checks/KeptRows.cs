@@ -30,12 +30,12 @@ internal sealed class KeptRows(PlatformDb db, MainDatabase store, IServiceProvid
                 var records = await LoadRecords(entered.Owner, current.Row, ct);
                 if (records.Count != entered.Records || (records.Count == 0 && !caughtUp.Contains(table.Name)))
                     continue;
-                if ((entered.Removed ? "这一行没有存证条目" : DescribeDifferences(records, current)) is { } fault)
+                if ((entered.Removed ? "该行没有存证条目" : DescribeDifferences(records, current)) is { } fault)
                     check.Add(new IntegrityFault(current.Row, $"{table.OwnerType}/{entered.Owner}", fault));
             }
             foreach (var (row, entered) in enteredByRow.Where(each => !each.Value.Removed && each.Key.StartsWith($"{table.Name}/", StringComparison.Ordinal)))
                 if ((await LoadRecords(entered.Owner, row, ct)).Count == entered.Records)
-                    check.Add(new IntegrityFault(row, $"{table.OwnerType}/{entered.Owner}", "存证过的这一行已被删除"));
+                    check.Add(new IntegrityFault(row, $"{table.OwnerType}/{entered.Owner}", "存证过的该行已被删除"));
         }
     }
 

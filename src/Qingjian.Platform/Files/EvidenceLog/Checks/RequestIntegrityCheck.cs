@@ -46,7 +46,7 @@ internal static class RequestIntegrityCheck
     private static async Task<Outcome<Newest>> RequestCheck(PlatformDb db, CancellationToken ct)
     {
         if (await db.Set<HouseCheck>().AnyAsync(check => check.EndedAt == null, ct))
-            return Refusal.Of("check-running", "全面核验正在进行，请等它结束。");
+            return Refusal.Of("check-running", "全面核验正在进行，请等待其结束。");
         var asked = new HouseCheck
         {
             Id = NewId.Make(),

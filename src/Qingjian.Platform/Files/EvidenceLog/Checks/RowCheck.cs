@@ -56,13 +56,7 @@ public sealed class RowCheck
         }
         catch (Exception fault) when (IsDamage(fault))
         {
-            Add(
-                new IntegrityFault(
-                    place ?? table,
-                    Subject: null,
-                    place is null ? "第一行读不出来，这张表没有核对" : "这一行或者下一行读不出来，其后各行没有核对"
-                )
-            );
+            Add(new IntegrityFault(place ?? table, Subject: null, place is null ? "第一行无法读取，该表未核对" : "该行或下一行无法读取，其后各行未核对"));
         }
     }
 
@@ -83,7 +77,7 @@ public sealed class RowCheck
     {
         var found = SaltedDigest.Of(content).ToHex();
         if (found != sha256)
-            Add(new IntegrityFault(place, subject, $"{what}与摘要不符", sha256, found));
+            Add(new IntegrityFault(place, subject, $"{what}与校验值不符", sha256, found));
         return found == sha256;
     }
 
@@ -97,7 +91,7 @@ public sealed class RowCheck
     public async Task CheckEntered(string place, string subject, string what, string? sha256, string? objectId, CancellationToken ct)
     {
         if (!await db.Evidence.AnyAsync(row => row.Sha256 == sha256 && (objectId == null || row.ObjectId == objectId), ct))
-            Add(new IntegrityFault(place, subject, $"{what}的摘要不在存证日志里", Expected: null, sha256));
+            Add(new IntegrityFault(place, subject, $"{what}的校验值不在存证日志中", Expected: null, sha256));
     }
 
     /// <summary>Finds where the current form of a record differs from the one that was entered. Fields that the entered record did not yet have are

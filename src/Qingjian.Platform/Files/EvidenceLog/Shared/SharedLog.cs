@@ -109,7 +109,7 @@ internal sealed class SharedLog(MainDatabase database, SharedKeys keys, MasterKe
         {
             var signed = standaloneLog.Head(tree.Hash.Name)!;
             if ((await ExtendTree(session, log, tree, last: null, ct)).Root != signed.Checkpoint.Root)
-                throw new DataFolderException("存证日志里有条目与签过的检查点不符，不能搬入数据库。请用命令 check 查明原因。");
+                throw new DataFolderException("存证日志中有条目与签过的检查点不符，不能搬入数据库。请用命令 check 查明原因。");
             await StoreHead(session, tree, signed, ct);
         }
         await transaction.CommitAsync(ct);

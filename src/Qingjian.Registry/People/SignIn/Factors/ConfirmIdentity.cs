@@ -13,7 +13,7 @@ internal static class ConfirmIdentity
         (request == Reauthentication.Always || policy.AsksAgain) && !(session.ProvenAt + ProofLifetime > now);
 
     public static Refusal RefuseUnconfirmed() =>
-        Refusal.Of("confirm-wanted", "这一步须再次验证身份，请输入口令或动态码后再办理。").WithStatus(StatusCodes.Status428PreconditionRequired);
+        Refusal.Of("confirm-wanted", "该操作须再次验证身份，请输入密码或动态码后再办理。").WithStatus(StatusCodes.Status428PreconditionRequired);
 
     /// <summary>Applies <see cref="Reauthentication.ByPolicy"/> inside an endpoint of which only some calls grant rights; null when no confirmation is
     /// needed.</summary>
@@ -41,11 +41,11 @@ internal static class ConfirmIdentity
                 return why;
         }
         else if (await credentials.VerifyPassword(account, request.Secret) is not { } isCorrect)
-            return Refusal.Of("password-locked", "口令连续输错，已暂时锁定，请稍后再试；忘记口令请联系安全管理员。");
+            return Refusal.Of("password-locked", "密码连续输错，已暂时锁定，请稍后再试；忘记密码请联系安全管理员。");
         else if (!isCorrect)
         {
-            await audit.RecordRefusal(auditRecord, "口令不对", CancellationToken.None);
-            return Refusal.Of("password-current", "口令不对，请重新输入；连续输错会暂时锁定。");
+            await audit.RecordRefusal(auditRecord, "密码不正确", CancellationToken.None);
+            return Refusal.Of("password-current", "密码不正确，请重新输入；连续输错会暂时锁定。");
         }
         var hash = sessions.InUse.Hash;
         (await db.Sessions.SingleAsync(session => session.Hash == hash, ct)).ProvenAt = db.Now;

@@ -74,11 +74,11 @@ internal static class KeepOwnFactor
     {
         var account = await sessions.LoadAccount(ct);
         if (account.TwoFactorEnabled)
-            return Refusal.Of("factor-set", "这个账号已经设置了动态码。换手机的，请先解除再设置。");
+            return Refusal.Of("factor-set", "该账号已经设置了动态码。如更换手机，请先解除再设置。");
         if (ReadTicket(CreateTicketProtector(protection, sessions), request.Ticket) is not var (hash, secret))
-            return Refusal.Of("factor-offer", "这个二维码已经失效，请刷新页面重新扫码。");
+            return Refusal.Of("factor-offer", "该二维码已经失效，请刷新页面重新扫码。");
         if (OneTimeCodes.FindStep(Base32Encoding.ToBytes(secret), hash, OneTimeCodes.NormaliseCode(request.Code), db.Now) is not { } step)
-            return Refusal.OfField("factor-code", "code", $"动态码不对。请核对手机的时间，并确认验证器支持 {hash.InChinese()}。");
+            return Refusal.OfField("factor-code", "code", $"动态码不正确。请核对手机的时间，并确认验证器支持 {hash.InChinese()}。");
         db.Factors.Add(
             new SecondFactor
             {
@@ -110,7 +110,7 @@ internal static class KeepOwnFactor
     {
         var account = await sessions.LoadAccount(ct);
         if (!account.TwoFactorEnabled)
-            return Refusal.Of("factor-missing", "这个账号还没有设置动态码，请先设置。");
+            return Refusal.Of("factor-missing", "该账号尚未设置动态码，请先设置。");
         var codes = await factors.RenewRecoveryCodes(account, ct);
         await db.Commit(new AuditRecord("factor.recovery-codes", "account", account.Id, "重新生成恢复码"), ct);
         return new Recovery(codes);

@@ -26,11 +26,11 @@ internal sealed class CredentialChecker(
 
     public static Refusal CodeWanted { get; } = Refusal.Of("code-wanted", "请输入验证器上的六位动态码；手机不在身边的，可以输入一个恢复码。");
 
-    private static readonly Refusal CodeWrong = Refusal.Of("code-wrong", "动态码不对或已经用过。请等下一个再输入，并核对手机的时间；连续输错会暂时锁定。");
+    private static readonly Refusal CodeWrong = Refusal.Of("code-wrong", "动态码不对或已经用过。请等待下一个动态码，并核对手机的时间；连续输错会暂时锁定。");
 
     private static readonly Refusal SignInFailed = Refusal.Of(
         "sign-in-failed",
-        "用户名或口令不对，或账号暂时不能登录。连续失败会暂时锁定，这时设置过动态码的可以连同动态码一起输入；忘记口令请联系安全管理员。"
+        "用户名或密码不正确，或账号暂时不能登录。连续失败会暂时锁定，已设置动态码的用户可同时输入动态码登录；忘记密码请联系安全管理员。"
     );
 
     private string Source => Tallies.NormaliseAddress(db.Caller.Address);
@@ -46,7 +46,7 @@ internal sealed class CredentialChecker(
         )
             return null;
         await failures.CountForSummary(null);
-        return RetryLater.Refuse(http, addressFailures.Until - db.Now, Refusal.Of("too-many-sign-ins", "这个网络地址登录失败的次数太多，请十分钟后再试。"));
+        return RetryLater.Refuse(http, addressFailures.Until - db.Now, Refusal.Of("too-many-sign-ins", "该网络地址登录失败的次数过多，请十分钟后再试。"));
     }
 
     /// <summary>Authenticates a user by name and password, and by a code if the account has a second factor.</summary>
@@ -70,15 +70,15 @@ internal sealed class CredentialChecker(
         if (account is null || !isCorrect || account.Disabled || posts.Count == 0)
         {
             var why =
-                account is null ? "没有这个账号"
+                account is null ? "未找到该账号"
                 : !isCorrect
-                    ? isUnlocked ? "口令不对"
+                    ? isUnlocked ? "密码不正确"
                         : "锁定期间"
                 : account.Disabled ? "账号已停用"
                 : "没有在任的岗位";
             await failures.Note(account, subject, why);
             if (account is not null && accountAttempt == policy.TriesOfAccount)
-                await failures.RaiseAlarm(account, $"累计输错口令{accountAttempt}次");
+                await failures.RaiseAlarm(account, $"累计输错密码{accountAttempt}次");
             return SignInFailed;
         }
 
@@ -90,7 +90,7 @@ internal sealed class CredentialChecker(
             return isUnlocked ? refused : SignInFailed;
         await tallies.Clear(pairKey);
         await RememberAddress(account);
-        return new Admitted(account, posts, codeKind.Length == 0 ? "" : $"口令和{codeKind}");
+        return new Admitted(account, posts, codeKind.Length == 0 ? "" : $"密码和{codeKind}");
     }
 
     /// <summary>Verifies the second factor of a user who has passed the first step.</summary>
@@ -110,9 +110,9 @@ internal sealed class CredentialChecker(
             await tallies.Clear(key);
             return codeKind;
         }
-        await failures.Note(account, key.Subject, attempt > 0 ? "动态码不对" : "动态码锁定期间");
+        await failures.Note(account, key.Subject, attempt > 0 ? "动态码不正确" : "动态码锁定期间");
         if (attempt == policy.Tries)
-            await failures.RaiseAlarm(account, $"连续输错动态码{attempt}次，口令可能已经泄露");
+            await failures.RaiseAlarm(account, $"连续输错动态码{attempt}次，密码可能已经泄露");
         return CodeWrong;
     }
 
@@ -127,7 +127,7 @@ internal sealed class CredentialChecker(
         if (isCorrect)
             await tallies.Clear(key);
         else if (attempt == policy.Tries)
-            await failures.RaiseAlarm(account, $"在已登录的会话里连续输错口令{attempt}次");
+            await failures.RaiseAlarm(account, $"在已登录的会话中连续输错密码{attempt}次");
         return isCorrect;
     }
 

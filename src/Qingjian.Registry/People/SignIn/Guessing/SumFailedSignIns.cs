@@ -13,7 +13,7 @@ internal sealed class SumFailedSignIns(SignInDb db, Tallies tallies, AuditTrail 
             var name = await db.Accounts.Where(account => account.Id == unrecorded.Subject).Select(account => account.UserName).FirstOrDefaultAsync(ct);
             await audit.RecordRefusal(
                 new AuditRecord("session.failures", "account", unrecorded.Subject, $"登录失败{unrecorded.Count}次：{name ?? "不存在的账号或已被拒绝的地址"}"),
-                "失败太多，没有逐条记录",
+                "失败次数过多，未逐条记录",
                 ct
             );
             await tallies.Subtract(new(TallyKind.Untold, unrecorded.Subject), unrecorded.Count);

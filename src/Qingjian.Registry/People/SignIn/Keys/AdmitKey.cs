@@ -17,7 +17,7 @@ internal sealed class AdmitKey(RegistryDb db, CallerContext context, KeyQuotas q
             .AsNoTracking()
             .FirstOrDefaultAsync(each => each.Hash == hash || each.FormerHash == hash, http.RequestAborted);
         var keyEnded = Refusal
-            .Of("key-ended", "这个接口密钥不存在，或者已经到期、轮换、吊销。请向系统管理员索取现行的密钥。")
+            .Of("key-ended", "该接口密钥不存在，或已经到期、轮换、吊销。请向系统管理员索取现行的密钥。")
             .WithStatus(StatusCodes.Status401Unauthorized);
         if (key is null)
             return keyEnded;
@@ -43,15 +43,15 @@ internal sealed class AdmitKey(RegistryDb db, CallerContext context, KeyQuotas q
             return await RecordRefusal(key, call, "密钥已失效", keyEnded);
         if (key.Networks.Length > 0 && !NetworkList.ContainsAddress(key.Networks, context.Current.Address))
         {
-            var wrongNetwork = Refusal.Of("key-network", $"这个接口密钥不能从地址 {context.Current.Address} 使用。请安全管理员核对允许的来源地址。");
-            return await RecordRefusal(key, call, "来源地址不在允许之列", wrongNetwork.WithStatus(StatusCodes.Status403Forbidden));
+            var wrongNetwork = Refusal.Of("key-network", $"该接口密钥不能从地址 {context.Current.Address} 使用。请安全管理员核对允许的来源地址。");
+            return await RecordRefusal(key, call, "来源地址不在允许范围内", wrongNetwork.WithStatus(StatusCodes.Status403Forbidden));
         }
         if (await quotas.ConsumeCall(key, tallies, now) is { } spentQuota)
         {
             var answer = RetryLater.Refuse(
                 http,
                 spentQuota.Until - now,
-                Refusal.Of("key-quota-spent", $"这个接口密钥{spentQuota.Words}的限额已经用完，请按 Retry-After 等待，或请安全管理员调整限额。")
+                Refusal.Of("key-quota-spent", $"该接口密钥{spentQuota.Words}的限额已经用完，请按 Retry-After 等待，或请安全管理员调整限额。")
             );
             if (spentQuota.First)
                 return await RecordRefusal(key, call, $"{spentQuota.Words}的限额用完", answer);
@@ -60,7 +60,7 @@ internal sealed class AdmitKey(RegistryDb db, CallerContext context, KeyQuotas q
         }
         if (permissions is null)
         {
-            var outOfScope = Refusal.Of("key-scope", "这个接口密钥没有这项权限。检查、审核、审批和决定须由人登录办理；其他权限请安全管理员另行签发。");
+            var outOfScope = Refusal.Of("key-scope", "该接口密钥没有该项权限。检查、审核、审批和决定须由工作人员登录办理；其他权限请安全管理员另行签发。");
             return await RecordRefusal(key, call, "不在密钥的权限之内", outOfScope.WithStatus(StatusCodes.Status403Forbidden));
         }
         keyUse.Count(key, now, served: true);

@@ -7,9 +7,9 @@ internal static class IssueApiKey
 {
     /// <param name="Networks">From where it may be used, with commas between; null for anywhere.</param>
     internal sealed record Request(
-        [FormField("对方系统", MaxLength = 50, Hint = "它的操作以这个名称记入审计", Example = "例如：市大数据平台")] string Name,
+        [FormField("对方系统", MaxLength = 50, Hint = "其操作以该名称记入审计", Example = "例如：市大数据平台")] string Name,
         [FormField<ApiKey>(Hint = "到期、轮换时的联系人", Example = "例如：市数据局运维科 刘工")] string Contact,
-        [FormField("权限", Hint = "检查、审核、审批和决定须由人办理，不能授给密钥。")] IReadOnlyList<Permission> Duties,
+        [FormField("权限", Hint = "检查、审核、审批和决定须由工作人员办理，不能授予密钥。")] IReadOnlyList<Permission> Duties,
         [FormField("数据范围")] string Division,
         [FormField("有效期至")] DateOnly LastDay,
         string? Networks = null,
@@ -28,7 +28,7 @@ internal static class IssueApiKey
     )
     {
         if (!request.Duties.All(KeyRights.Offered.Contains))
-            return Refusal.OfField("key-duty", "duties", "检查、审核、审批、决定和系统管理须由人办理，不能授给接口密钥。请只选列出的权限。");
+            return Refusal.OfField("key-duty", "duties", "检查、审核、审批、决定和系统管理须由工作人员办理，不能授予接口密钥。请只选列出的权限。");
         var isCallersDivision = request.Division == db.Caller.DivisionCode;
         if (!isCallersDivision && (!request.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal) || divisions.Find(request.Division) is null))
             return Refusal.OfField("key-area", "division", "数据范围须是您管辖的地区或其下级，请重新选择。");

@@ -10,7 +10,7 @@ internal static class SayLoggers
         if (await area.CheckCovered("这项设置", "安全管理员办理", ct) is { } refusal)
             return refusal;
         if (request.None && await registry.Monitors.IgnoreQueryFilters().AnyAsync(ct))
-            return Refusal.Of("monitors-exist", "已经登记了监测设备。不用在线监控的，请系统管理员在“系统设置”里停用这项功能。");
+            return Refusal.Of("monitors-exist", "已经登记了监测设备。如不使用在线监控，请系统管理员在“系统设置”中停用该项功能。");
         (await db.LoadOrAddOffice(ct)).NoLoggers = request.None;
         await db.Commit(
             new AuditRecord("office.loggers", "account", OfficeChoice.OnlyId, request.None ? "登记本局不接收自动监测数据" : "登记本局接收自动监测数据"),

@@ -42,7 +42,7 @@ internal static class SmallOffice
         ["at"] = new("时间"),
         ["person"] = new("人员", 12),
         ["post"] = new("岗位", 14),
-        ["done"] = new("结果", row => row.Done ? "成功" : "没有办成", 12),
+        ["done"] = new("结果", row => row.Done ? "成功" : "未办成", 12),
         ["reason"] = new("理由", 30) { EmptyText = "无" },
     };
 
@@ -56,10 +56,10 @@ internal static class SmallOffice
         var office = app.MapGroup("/api/small-office").WithTags("accounts");
         office.MapGet("/", Show).Requires(Permission.DecideCases).WithSummary("管理员兼任的安排，以及等待批准的岗位");
         ActsDefinition.Map(office, "/acts").WithSummary("列出兼任的单位里管理员的操作");
-        RequireConfirmedHead(office.MapPut("/", Record), "允许或者不再允许管理员兼任");
+        RequireConfirmedHead(office.MapPut("/", Record), "允许或不再允许管理员兼任");
         RequireConfirmedHead(office.MapPost("/posts/{id}/approve", Approve), "批准等待中的岗位");
         RequireConfirmedHead(office.MapPost("/posts/{id}/refuse", Refuse), "不批准等待中的岗位");
-        RequireConfirmedHead(office.MapPost("/administrators/{id}/restore", RestoreAdministrator), "重设管理员的口令和动态码");
+        RequireConfirmedHead(office.MapPost("/administrators/{id}/restore", RestoreAdministrator), "重设管理员的密码和动态码");
 
         static void RequireConfirmedHead(RouteHandlerBuilder route, string summary) =>
             route.Requires(Permission.DecideCases).WithMetadata(Reauthentication.ByPolicy).WithSummary(summary);
@@ -86,8 +86,8 @@ internal static class SmallOffice
             from post in waiting
             from account in accounts[post.PersonId].Take(1)
             let why = administratorPosts.Contains(post.PersonId)
-                ? $"此人现任{string.Join('、', administratorPosts[post.PersonId].Select(each => each.Title))}。管理员能开设账号、重设口令，请确认可以兼任。"
-                : "此人与办理授权的安全管理员同名，或者另有管理员岗位。请当面核实；是管理员本人另开的账号的，不要批准。"
+                ? $"此人现任{string.Join('、', administratorPosts[post.PersonId].Select(each => each.Title))}。管理员能开设账号、重设密码，请确认可以兼任。"
+                : "此人与办理授权的安全管理员同名，或另有管理员岗位。请当面核实；如为管理员本人另开的账号，请勿批准。"
             select new Waiting(post.Id, account.DisplayName, account.UserName!, post.Role, post.OrganisationName, post.DivisionName, post.Until, why);
         var administrators =
             from ofPerson in administratorPosts
@@ -142,7 +142,7 @@ internal static class SmallOffice
         var today = db.Today;
         var posts = await db.Posts.AsNoTracking().Where(post => post.EnterpriseId == null && (post.Until == null || post.Until >= today)).ToListAsync(ct);
         if (!request.Small && posts.GroupBy(post => post.PersonId).Any(ofPerson => Accounts.MixesAdministratorRole(ofPerson.Select(post => post.Role))))
-            return Refusal.Of("posts-joined", "还有管理员兼任或者申请兼任其他岗位。请安全管理员先把这些岗位交给别人并结束，再办理。");
+            return Refusal.Of("posts-joined", "还有管理员兼任或申请兼任其他岗位。请安全管理员先将这些岗位移交他人并结束，再办理。");
         (await db.LoadOrAddOffice(ct)).Small = request.Small;
         await db.Commit(
             new AuditRecord("office.small", "account", OfficeChoice.OnlyId, request.Small ? "允许管理员经批准兼任其他岗位" : "不再允许管理员兼任"),
@@ -195,7 +195,7 @@ internal static class SmallOffice
             return why;
         await RestoreAccess.RemoveFactor(account, db, factors, ct);
         var slip = await passwords.IssuePassword(account, [.. administratorPosts[account.PersonId]], ct);
-        await db.Commit(new AuditRecord("factor.reset", "account", id, $"重设管理员的口令和动态码 {account.UserName}") { Reason = request.Reason }, ct);
+        await db.Commit(new AuditRecord("factor.reset", "account", id, $"重设管理员的密码和动态码 {account.UserName}") { Reason = request.Reason }, ct);
         await credentials.Unlock(account);
         return slip;
     }

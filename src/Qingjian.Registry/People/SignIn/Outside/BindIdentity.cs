@@ -44,7 +44,7 @@ internal static class BindIdentity
             return SignInFromOutside.TicketExpired;
         var (account, provider) = (await sessions.LoadAccount(ct), identity.Provider);
         if (await db.Bindings.AnyAsync(binding => binding.UserId == account.Id && binding.LoginProvider == provider, ct))
-            return Refusal.Of("outside-other", "这个账号已经绑定了统一身份。要更换，请安全管理员先解除。");
+            return Refusal.Of("outside-other", "该账号已经绑定了统一身份。如需更换，请安全管理员先解除。");
         return await SignInFromOutside.ConsumeTicket(identity, tallies, db, http)
             ? await SaveBinding(account, provider, identity.Subject, db, ct)
             : SignInFromOutside.TicketExpired;
@@ -63,14 +63,14 @@ internal static class BindIdentity
         if (db.Caller.Is(account.PersonId))
             return Refusal.Of("own-account", "自己的账号请由另一位安全管理员办理。");
         if (options.Value.Service is not { } service)
-            return Refusal.Of("outside-missing", "本系统没有接入统一身份认证，请先在“统一身份认证”页设置。");
+            return Refusal.Of("outside-missing", "本系统未接入统一身份认证，请先在“统一身份认证”页设置。");
         return FormFields.Validate(request) is { } fault ? fault : await SaveBinding(account, service.Key, UserInput.Line(request.Subject), db, ct);
     }
 
     private static async Task<Refusal?> SaveBinding(Account account, string provider, string subject, SignInDb db, CancellationToken ct)
     {
         if (await db.Bindings.AnyAsync(binding => binding.LoginProvider == provider && binding.ProviderKey == subject, ct))
-            return Refusal.OfField("outside-taken", "subject", "这个统一身份已经绑定了账号。要改绑，请先在那个账号上解除。");
+            return Refusal.OfField("outside-taken", "subject", "该统一身份已经绑定了账号。如需改绑，请先在原账号上解除。");
         db.Bindings.RemoveRange(await db.Bindings.Where(binding => binding.UserId == account.Id).ToListAsync(ct));
         db.Sessions.RemoveRange(await db.Sessions.Where(session => session.AccountId == account.Id && session.Outside).ToListAsync(ct));
         if (subject.Length > 0)

@@ -22,10 +22,10 @@ internal static class CasProtocol
         var result = ParseResult(await answer.Content.ReadAsStringAsync(ct));
         if (result?.Name == Cas + "authenticationFailure")
             throw new AuthenticationFailureException(
-                $"认证服务不承认这张票据。对方答复：{result.Attribute("code")?.Value} {result.Value.Trim().Replace(ticket, "…", StringComparison.Ordinal)}"
+                $"认证服务未认可该票据。对方答复：{result.Attribute("code")?.Value} {result.Value.Trim().Replace(ticket, "…", StringComparison.Ordinal)}"
             );
         if (!answer.IsSuccessStatusCode || result?.Name != Cas + "authenticationSuccess")
-            throw new AuthenticationFailureException($"/{path} 的答复（{(int)answer.StatusCode}）不合协议。请核对服务地址；较老的服务请选 CAS 2.0。");
+            throw new AuthenticationFailureException($"/{path} 的答复（{(int)answer.StatusCode}）不符合协议。请核对服务地址；较旧的服务请选择 CAS 2.0。");
         // Servers write an attribute as an element of its name, or as one with a name and a value.
         var attributes = result.Elements(Cas + "attributes").Elements().Concat(result.Elements(Cas + "attribute"));
         return new([

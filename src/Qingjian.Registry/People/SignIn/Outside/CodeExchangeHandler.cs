@@ -46,9 +46,9 @@ internal sealed class CodeExchangeHandler(
     {
         var state = Request.Query["state"].ToString();
         if (StateFormat.Unprotect(state) is not { } properties)
-            return HandleRequestResult.Fail("认证服务没有原样带回 state 参数，或者登录不是从本系统发起的。");
+            return HandleRequestResult.Fail("认证服务未原样返回 state 参数，或登录不是从本系统发起的。");
         if (!ValidateCorrelationId(properties))
-            return HandleRequestResult.Fail($"登录已超时，或者不是在这个浏览器里从 {Options.Service.Site} 发起的。", properties);
+            return HandleRequestResult.Fail($"登录已超时，或不是在该浏览器中从 {Options.Service.Site} 发起的。", properties);
         try
         {
             return HandleRequestResult.Success(new(ToPrincipal(await ExchangeCode(state, properties)), properties, Scheme.Name));
@@ -73,10 +73,10 @@ internal sealed class CodeExchangeHandler(
     private ClaimsPrincipal ToPrincipal(IdentityFields fields)
     {
         var field = Options.Service.SubjectField is { Length: > 0 } named ? named : CasProtocol.UserField;
-        var subject = fields.FindFirstValue(field) ?? throw fields.CreateMissingError($"标识字段 {field}，或者它有多个值");
+        var subject = fields.FindFirstValue(field) ?? throw fields.CreateMissingError($"标识字段 {field}，或其有多个值");
         // Services mask numbers as 138****0000, and return 0 or "null" for a missing user. Several people would share such a subject.
         if (subject is "0" or "null" or { Length: > 200 } || subject.Contains("**", StringComparison.Ordinal))
-            throw new AuthenticationFailureException($"字段 {field} 的值是空值、打了星号或者太长，不能区分用户。请换一个标识字段。");
+            throw new AuthenticationFailureException($"字段 {field} 的值为空、含星号或过长，不能区分用户。请更换标识字段。");
         return new(new ClaimsIdentity([new("sub", subject), new("name", fields.FindFirstValue(Options.Service.NameField) ?? subject)], Scheme.Name));
     }
 }

@@ -25,11 +25,11 @@ internal sealed class IdentityDiscovery(string provider, IDocumentRetriever docu
         // Discovery 4.3. Tokens are validated against the issuer in this document, while bindings are stored under the issuer in the settings, so the two must
         // match.
         if (configuration.Issuer?.TrimEnd('/') != provider)
-            return $"设置的服务地址是 {provider}，认证服务却自称 {configuration.Issuer}。两者须一致。";
+            return $"设置的服务地址是 {provider}，但认证服务返回的是 {configuration.Issuer}。两者须一致。";
         // Core 3.1.3. A service behind a proxy often advertises http addresses.
         string?[] endpoints = [configuration.AuthorizationEndpoint, configuration.TokenEndpoint, configuration.PushedAuthorizationRequestEndpoint];
         return Array.Find(endpoints, address => !string.IsNullOrEmpty(address) && !IdentityServiceOptions.IsSecureUrl(address)) is { } insecureAddress
-            ? $"认证服务给出了不加密的地址 {insecureAddress}，请对方改为 https。"
+            ? $"认证服务返回了不加密的地址 {insecureAddress}，请对方改为 https。"
             : null;
     }
 }

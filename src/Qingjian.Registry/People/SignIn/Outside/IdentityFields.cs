@@ -23,7 +23,7 @@ internal sealed class IdentityFields(IEnumerable<(string Path, string Value)> fi
     /// <summary>The exception for a missing field. It lists the field names, which help an administrator who mistyped one, but not their values, which are
     /// personal data or tokens.</summary>
     public AuthenticationFailureException CreateMissingError(string what) =>
-        new($"答复里没有{what}。{DescribeError()}答复的字段有：{string.Join("、", values.Select(each => each.Key).DefaultIfEmpty("无"))}。");
+        new($"答复中没有{what}。{DescribeError()}答复的字段有：{string.Join("、", values.Select(each => each.Key).DefaultIfEmpty("无"))}。");
 
     public static IEnumerable<(string Path, string Value)> Flatten(JsonElement value, string path = "") =>
         value.ValueKind switch

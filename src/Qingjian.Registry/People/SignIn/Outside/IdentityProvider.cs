@@ -27,10 +27,10 @@ internal enum TokenExchange
     [Label("POST JSON")]
     Json,
 
-    [Label("POST，参数在地址里")]
+    [Label("POST，参数在地址中")]
     Query,
 
-    [Label("GET，参数在地址里")]
+    [Label("GET，参数在地址中")]
     Get,
 }
 
@@ -40,7 +40,7 @@ internal enum TokenPlace
     [Label("GET，令牌在 Bearer 请求头")]
     Header,
 
-    [Label("GET，令牌在地址里")]
+    [Label("GET，令牌在地址中")]
     Query,
 
     [Label("POST 表单")]
@@ -114,16 +114,16 @@ internal sealed record IdentityProvider(
         {
             _ when !Enum.IsDefined(Protocol) || !Enum.IsDefined(Exchange) || !Enum.IsDefined(TokenPlace) => RefuseField("protocol", "请选择协议。"),
             { Name.Length: 0 or > 20 } => RefuseField("name", "请填写名称，最多 20 个字。"),
-            { Site.Length: 0 } => RefuseField("site", "请填写大家打开本系统所用的地址，以 https:// 或 http:// 开头。"),
+            { Site.Length: 0 } => RefuseField("site", "请填写用户访问本系统所用的地址，以 https:// 或 http:// 开头。"),
             _ when CheckAddress("address", Address) is { } fault => fault,
             _ when string.Concat(ClientId, Scope, SubjectField, NameField, ClientIdParameter, SecretParameter, TokenAddress, UserAddress).Length > 2000 =>
-                RefuseField("protocol", "填写的内容太长，请核对是否粘贴了多余的文字。"),
+                RefuseField("protocol", "填写的内容过长，请核对是否粘贴了多余的文字。"),
             { IsCas: false, ClientId.Length: 0 } => RefuseField("clientId", "请填写认证服务分配给本系统的应用编号。"),
             { Protocol: not IdentityProtocol.Oauth } => null,
             _ when (CheckAddress("tokenAddress", TokenAddress) ?? CheckAddress("userAddress", UserAddress)) is { } fault => fault,
             { SubjectField: "" or "code" or "status" or "msg" or "message" or "errcode" or "client_id" } => RefuseField(
                 "subjectField",
-                "请填写用户信息里每人不同、不会改变的字段，例如 data.userId。"
+                "请填写用户信息中每人不同、不会改变的字段，例如 data.userId。"
             ),
             { ClientIdParameter.Length: 0 } or { SecretParameter.Length: 0 } => RefuseField("parameters", "请填写参数名，通常是 client_id 和 client_secret。"),
             _ => null,
@@ -132,9 +132,9 @@ internal sealed record IdentityProvider(
     private Refusal? CheckAddress(string field, string address) =>
         !IsAddress(address) ? RefuseField(field, "请填写以 https:// 开头的完整地址，向认证服务的提供方索取。")
         : IdentityServiceOptions.IsSecureUrl(address) ? null
-        : Protocol == IdentityProtocol.Oidc ? RefuseField(field, "这种协议的地址须以 https:// 开头。")
+        : Protocol == IdentityProtocol.Oidc ? RefuseField(field, "该协议的地址须以 https:// 开头。")
         : PlainHttp ? null
-        : RefuseField(field, "这个地址不加密。请改用 https://；对方在内网而且没有的，请勾选“允许不加密的地址”。");
+        : RefuseField(field, "该地址不加密。请改用 https://；如对方位于内网且不支持，请勾选“允许不加密的地址”。");
 
     private static bool IsAddress(string text) =>
         text.Length <= 500

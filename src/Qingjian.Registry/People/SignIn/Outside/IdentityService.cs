@@ -36,8 +36,8 @@ internal static class IdentityService
             .AddOptions<IdentityServiceOptions>()
             .Bind(configuration.GetSection("SignIn:Oidc"))
             .Bind(configuration.GetSection("SignIn:Outside"))
-            .Validate(options => options.IsFit, "SignIn:Oidc:Authority 应是 https 开头的地址，同时要写 SignIn:Oidc:ClientId；Seconds 在 1 到 60 之间")
-            .Validate(options => Networks.AreReadable(options.Networks), "SignIn:Outside:Networks 应为地址或者网段，用逗号隔开");
+            .Validate(options => options.IsFit, "SignIn:Oidc:Authority 应是 https 开头的地址，同时须设置 SignIn:Oidc:ClientId；Seconds 在 1 到 60 之间")
+            .Validate(options => Networks.AreReadable(options.Networks), "SignIn:Outside:Networks 应为地址或网段，用逗号隔开");
         services.AddSetting<IdentityServiceOptions>(IdentitySettings.Group);
         var schemes = services.AddAuthentication();
         foreach (var (name, path) in new[] { (TicketScheme, Address), (TrialScheme, IdentitySettings.Address) })
@@ -145,9 +145,9 @@ internal static class IdentityService
     {
         var (token, client) = (context.SecurityToken, context.Options.ClientId);
         if (string.IsNullOrEmpty(token.RawSignature))
-            throw new AuthenticationFailureException("身份令牌没有签名。");
+            throw new AuthenticationFailureException("身份令牌未签名。");
         if (token.Audiences.Any(audience => audience != client) && token.Payload.Azp != client)
-            throw new AuthenticationFailureException("身份令牌还发给了别的应用，却没有在 azp 中写明本系统。");
+            throw new AuthenticationFailureException("身份令牌还发给了其他应用，但未在 azp 中注明本系统。");
         return Task.CompletedTask;
     }
 
@@ -178,7 +178,7 @@ internal static class IdentityService
             return;
         }
         services.GetRequiredService<CallerContext>().Current = Caller.Nobody with { Address = http.Connection.RemoteIpAddress?.ToString() };
-        await services.GetRequiredService<FailedSignIns>().Record(account: null, "统一身份认证", "认证服务拒绝了登录，或者它的应答不能采信");
+        await services.GetRequiredService<FailedSignIns>().Record(account: null, "统一身份认证", "认证服务拒绝了登录，或其应答不能采信");
         http.Response.Redirect(BuildSignInUrl("failed", context.Properties));
     }
 
@@ -192,11 +192,11 @@ internal static class IdentityService
         fault switch
         {
             RefusedAddressException => $"{fault.Message}（SignIn:Outside:Networks）。",
-            OperationCanceledException => "认证服务没有及时答复。请确认服务器能访问它。",
-            HttpRequestException { HttpRequestError: HttpRequestError.SecureConnectionError } => "和认证服务建立不了加密连接。请运维人员核对它的证书。",
-            System.Net.Sockets.SocketException => "服务器连不上认证服务。请核对地址，并确认服务器能访问它。",
+            OperationCanceledException => "认证服务未及时答复。请确认服务器能访问该服务。",
+            HttpRequestException { HttpRequestError: HttpRequestError.SecureConnectionError } => "无法与认证服务建立加密连接。请运维人员核对其证书。",
+            System.Net.Sockets.SocketException => "服务器无法连接认证服务。请核对地址，并确认服务器能访问该服务。",
             { InnerException: { } inner } => DescribeFailure(inner),
-            IOException => "从这个地址没有读到认证服务的答复。请核对地址和协议。",
+            IOException => "从该地址未读取到认证服务的答复。请核对地址和协议。",
             _ => (fault is AuthenticationFailureException ? "" : "认证服务的答复不能采信，请核对地址、应用编号和密钥。详情：")
                 + string.Concat(UserInput.Line(fault.Message).EnumerateRunes().Take(400)),
         };

@@ -67,7 +67,7 @@ internal static class IdentitySettings
         if (!ResolveSecret(service, choice.Secret?.Trim() ?? "", current).Try(out var secret, out var why))
             return why;
         if (!choice.Rebind && service?.Key != current.Service?.Key && await CountBindings(current.Service?.Key, db, ct) is > 0 and var bound)
-            return Refusal.Of("identity-rebind", $"换了认证服务或标识字段，已绑定的 {bound} 个账号须用口令登录一次，重新绑定。确定的请勾选后再保存。");
+            return Refusal.Of("identity-rebind", $"认证服务或标识字段已变更，已绑定的 {bound} 个账号须用密码登录一次，重新绑定。如确认，请勾选后再保存。");
         var change = new SettingChange(
             choice.Version,
             service is null ? "不接入" : $"{service.Name}（{service.Key}），{(service.Enabled ? "启用" : "未启用")}"
@@ -88,12 +88,12 @@ internal static class IdentitySettings
         if (service is null || service.IsCas)
             return "";
         if (typed.Length > 1000)
-            return Refusal.OfField("identity-secret", "secret", "密钥太长，请核对后重新粘贴。");
+            return Refusal.OfField("identity-secret", "secret", "密钥过长，请核对后重新粘贴。");
         if (typed.Length > 0 || current.Service is null || current.ClientSecret.Length == 0)
             return typed;
         return service.SecretReceiver == current.Service.SecretReceiver
             ? current.ClientSecret
-            : Refusal.OfField("identity-secret", "secret", "改了协议或地址，请重新填写应用密钥。");
+            : Refusal.OfField("identity-secret", "secret", "协议或地址已修改，请重新填写应用密钥。");
     }
 
     private static Task<int> CountBindings(string? key, SignInDb db, CancellationToken ct) =>

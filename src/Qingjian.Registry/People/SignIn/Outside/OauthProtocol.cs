@@ -93,7 +93,7 @@ internal static partial class OauthProtocol
         return answer.IsSuccessStatusCode && parsedFields is not null
             ? fields
             : throw new AuthenticationFailureException(
-                $"{endpointName}没有给出结果（{(int)answer.StatusCode}）。{fields.DescribeError()}请核对地址、应用编号、密钥和调用方式。"
+                $"{endpointName}未给出结果（{(int)answer.StatusCode}）。{fields.DescribeError()}请核对地址、应用编号、密钥和调用方式。"
             );
     }
 

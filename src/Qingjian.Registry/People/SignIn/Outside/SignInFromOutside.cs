@@ -15,7 +15,7 @@ internal static class SignInFromOutside
 
     internal sealed record Request(string? Code = null);
 
-    public static Refusal TicketExpired { get; } = Refusal.Of("outside-lapsed", "统一身份认证的结果已经过期或用过，请在登录页重新点它的按钮。");
+    public static Refusal TicketExpired { get; } = Refusal.Of("outside-lapsed", "统一身份认证的结果已经过期或用过，请在登录页重新点击相应按钮。");
 
     public static void Map(IEndpointRouteBuilder app)
     {
@@ -24,7 +24,7 @@ internal static class SignInFromOutside
         outside
             .MapGet("/start", Start)
             .Open()
-            .LimitPerHour(StartsAnHour, "这个网络一小时内发起的登录太多，请稍后再试，或者用账号和口令登录。")
+            .LimitPerHour(StartsAnHour, "该网络一小时内发起的登录过多，请稍后再试，或用账号和密码登录。")
             .ExcludeFromDescription();
         outside.MapPost("/", Handle).Open().WithSummary("完成统一身份认证登录");
     }
@@ -52,16 +52,16 @@ internal static class SignInFromOutside
         var bindings = db.Bindings.Where(binding => binding.LoginProvider == identity.Provider && binding.ProviderKey == identity.Subject);
         if (await db.Accounts.FirstOrDefaultAsync(each => bindings.Any(binding => binding.UserId == each.Id), ct) is not { } account)
         {
-            await failures.Record(account: null, identity.Name, "统一身份没有绑定账号");
+            await failures.Record(account: null, identity.Name, "统一身份未绑定账号");
             return Refusal
-                .Of("outside-unbound", $"“{identity.Name}”还没有绑定本系统的账号。请用账号和口令登录一次，即可绑定；没有账号的请联系安全管理员。")
+                .Of("outside-unbound", $"“{identity.Name}”尚未绑定本系统的账号。请用账号和密码登录一次，即可绑定；如无账号，请联系安全管理员。")
                 .WithStatus(StatusCodes.Status401Unauthorized);
         }
         var posts = await db.ListHeldPosts(account, ct);
         if (account.Disabled || posts.Count == 0)
         {
             await failures.Record(account, identity.Name, account.Disabled ? "账号已停用" : "没有在任的岗位");
-            return Refusal.Of("outside-barred", "您在本系统的账号已停用，或者没有在任的岗位，请联系安全管理员。").WithStatus(StatusCodes.Status401Unauthorized);
+            return Refusal.Of("outside-barred", "您在本系统的账号已停用，或没有在任的岗位，请联系安全管理员。").WithStatus(StatusCodes.Status401Unauthorized);
         }
         if (!(await credentials.VerifyCode(account, string.IsNullOrWhiteSpace(request.Code) ? null : request.Code)).Try(out var codeKind, out var why))
             return why.WithStatus(StatusCodes.Status401Unauthorized);

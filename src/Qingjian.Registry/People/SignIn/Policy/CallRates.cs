@@ -25,13 +25,13 @@ internal sealed class CallRates(TimeProvider clock)
             return null;
         var callerKey = caller.Role is null ? Tallies.NormaliseAddress(caller.Address) : $"{caller.PersonId} {caller.PostId}";
         if (minute.CountCall(callerKey, caller.Role is null ? policy.CallsOfStrangers : policy.CallsPerMinute, now) is { } minuteWait)
-            return RetryLater.Refuse(http, minuteWait, Refusal.Of("too-many", "一分钟内的请求太多，请稍后再试。"));
+            return RetryLater.Refuse(http, minuteWait, Refusal.Of("too-many", "一分钟内的请求过多，请稍后再试。"));
         var isExport = caller.Role is not null && path.Value!.TrimEnd('/').EndsWith("/export", StringComparison.OrdinalIgnoreCase);
         return isExport && hour.CountCall(callerKey, policy.ExportsPerHour, now) is { } hourWait
             ? RetryLater.Refuse(
                 http,
                 hourWait,
-                Refusal.Of("too-many-exports", $"每小时最多导出{policy.ExportsPerHour}次，请到下一个整点再试，或请安全管理员调整登录策略。")
+                Refusal.Of("too-many-exports", $"每小时最多导出{policy.ExportsPerHour}次，请在下一个整点后再试，或请安全管理员调整登录策略。")
             )
             : null;
     }

@@ -29,7 +29,7 @@ internal static class ChangePolicy
             changes.Add($"角色代码：{string.Join(' ', policy.FactorRoles.Select(role => $"{role}").DefaultIfEmpty("无"))}");
         row.Rules = policy;
         await db.Commit(
-            new AuditRecord("policy.change", "sign-in-policy", row.Id, "修改登录策略") { Reason = string.Join('；', changes.DefaultIfEmpty("没有变化")) },
+            new AuditRecord("policy.change", "sign-in-policy", row.Id, "修改登录策略") { Reason = string.Join('；', changes.DefaultIfEmpty("无变化")) },
             ct
         );
         await policies.Reload(ct);
@@ -41,9 +41,9 @@ internal static class ChangePolicy
         if (PolicyLines.All.Select(line => line.Fault?.Invoke(policy)).FirstOrDefault(fault => fault is not null) is { } rangeFault)
             return rangeFault;
         if (!Enum.IsDefined(policy.Profile) || !Enum.IsDefined(policy.CodeHash) || !policy.FactorRoles.All(Enum.IsDefined))
-            return Refusal.Of("policy-range", "口令规则、动态码算法和角色请从列出的选项中选择。");
+            return Refusal.Of("policy-range", "密码规则、动态码算法和角色请从列出的选项中选择。");
         if (policy is { Profile: PasswordProfile.Asvs, LeastLength: < 12 })
-            return Refusal.OfField("policy-range", "leastLength", "ASVS 不要求字符种类，口令最短须在12个字符以上，请改正。");
+            return Refusal.OfField("policy-range", "leastLength", "ASVS 不要求字符种类，密码最短须在12个字符以上，请改正。");
         return NetworkList.Read(policy.OfficeNetworks, "officeNetworks").Try(out var networks, out var why)
             ? policy with
             {

@@ -24,14 +24,14 @@ internal sealed class PasswordRules(Policies policies) : IPasswordValidator<Acco
             return why;
         string[] words = [account.DisplayName, .. posts.Select(p => p.OrganisationName), .. ProductNames];
         if (words.Any(word => word.Length > 1 && text.Contains(word, StringComparison.OrdinalIgnoreCase)))
-            return "口令不能包含姓名、单位名称或产品名称。";
+            return "密码不能包含姓名、单位名称或产品名称。";
         return CheckWeakness(policy, text);
     }
 
     /// <summary>Why the policy refuses this password as easy to guess; null when it does not.</summary>
     internal static string? CheckWeakness(SignInPolicy policy, string password) =>
         (policy.RefusesWeak || policy.Profile == PasswordProfile.Asvs) && WeakPasswords.DescribeWeakParts(ToHalfWidth(password)) is { } parts
-            ? $"这个口令容易被猜到：它主要由{parts}组成。请换成几个不相干的词，或者加长。"
+            ? $"该密码容易被猜中：主要由{parts}组成。请改用几个互不相关的词，或增加长度。"
             : null;
 
     /// <summary>The password requirements for somebody with these posts, as a sentence.</summary>
@@ -39,8 +39,8 @@ internal sealed class PasswordRules(Policies policies) : IPasswordValidator<Acco
 
     private static string DescribeRules(SignInPolicy policy, bool administrator) =>
         GetMinLength(policy, administrator) is var min && (policy.Profile == PasswordProfile.Asvs || min >= PassphraseLength)
-            ? $"口令至少 {min} 个字符。"
-            : $"口令至少 {min} 个字符，并含大写、小写、数字、符号中的三种；或至少 {PassphraseLength} 个字符。";
+            ? $"密码至少 {min} 个字符。"
+            : $"密码至少 {min} 个字符，并含大写、小写、数字、符号中的三种；或至少 {PassphraseLength} 个字符。";
 
     private static string? CheckBasicRules(SignInPolicy policy, string? name, string text, bool administrator)
     {
@@ -50,10 +50,10 @@ internal sealed class PasswordRules(Policies policies) : IPasswordValidator<Acco
             + (text.Any(char.IsDigit) ? 1 : 0)
             + (text.Any(c => !char.IsLetterOrDigit(c)) ? 1 : 0);
         if (text.Length > MaxLength)
-            return $"口令最长 {MaxLength} 个字符。";
+            return $"密码最长 {MaxLength} 个字符。";
         if (text.Length < GetMinLength(policy, administrator) || (policy.Profile == PasswordProfile.Djcp3 && kinds < 3 && text.Length < PassphraseLength))
             return DescribeRules(policy, administrator);
-        return name is { Length: > 2 } && text.Contains(name, StringComparison.OrdinalIgnoreCase) ? "口令不能包含登录名。" : null;
+        return name is { Length: > 2 } && text.Contains(name, StringComparison.OrdinalIgnoreCase) ? "密码不能包含登录名。" : null;
     }
 
     private static int GetMinLength(SignInPolicy policy, bool administrator) =>

@@ -26,12 +26,12 @@ internal static class PolicyLines
 
     public static IReadOnlyList<Line> All { get; } =
     [
-        new("profile", "口令规则", p => p.Profile.InChinese(), p => p with { Profile = PasswordProfile.Djcp3 }),
-        NumberLine("leastLength", "口令最短", "个字符", 10, 64, p => p.LeastLength, raise: null),
-        NumberLine("leastLengthOfAdministrators", "管理员口令最短", "个字符", 12, 64, p => p.LeastLengthOfAdministrators, raise: null),
-        NumberLine("passwordDays", "口令使用期", "天", 0, 730, p => p.PasswordDays, p => p with { PasswordDays = Cap(p.PasswordDays, 90) }),
-        NumberLine("remembered", "不能重用的旧口令", "个", 0, 12, p => p.Remembered, p => p with { Remembered = Math.Max(p.Remembered, 5) }),
-        new("refusesWeak", "拒绝弱口令", p => FormatOnOff(p.RefusesWeak), p => p with { RefusesWeak = true }) { IsKept = true },
+        new("profile", "密码规则", p => p.Profile.InChinese(), p => p with { Profile = PasswordProfile.Djcp3 }),
+        NumberLine("leastLength", "密码最短", "个字符", 10, 64, p => p.LeastLength, raise: null),
+        NumberLine("leastLengthOfAdministrators", "管理员密码最短", "个字符", 12, 64, p => p.LeastLengthOfAdministrators, raise: null),
+        NumberLine("passwordDays", "密码使用期", "天", 0, 730, p => p.PasswordDays, p => p with { PasswordDays = Cap(p.PasswordDays, 90) }),
+        NumberLine("remembered", "不能重用的旧密码", "个", 0, 12, p => p.Remembered, p => p with { Remembered = Math.Max(p.Remembered, 5) }),
+        new("refusesWeak", "拒绝弱密码", p => FormatOnOff(p.RefusesWeak), p => p with { RefusesWeak = true }) { IsKept = true },
         new(
             "factorRoles",
             "须用动态码的角色",

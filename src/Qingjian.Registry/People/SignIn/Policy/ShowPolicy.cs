@@ -42,11 +42,11 @@ internal static class ShowPolicy
             where line.Raise is not null
             select new Check(line.Field, line.Word, line.Says(policy), line.Says(raised), line.MeetsLevelThree(policy)),
             new(Field: null, "应设而未设动态码的账号", $"{withoutFactorCount}个", "0个；本人下次登录时设置", withoutFactorCount == 0),
-            new(Field: null, "安全管理员", $"{securityAdminCount}人", "至少2人，丢了手机可以互相重置", securityAdminCount >= 2),
+            new(Field: null, "安全管理员", $"{securityAdminCount}人", "至少2人，手机丢失时可以互相重置", securityAdminCount >= 2),
             new(Field: null, "三员分立", small ? "允许管理员兼任" : "不兼任", "不兼任；由局领导在“管理员兼任”中决定", !small),
             new(Field: null, "加密传输", tls ? "已加密" : "未加密", "已加密；由系统管理员配置证书", tls),
-            new(Field: null, "口令散列", $"{rounds}轮", $"至少{MinRounds}轮；由系统管理员配置", rounds >= MinRounds),
-            new(Field: null, "演示账号", demo ? "有，口令是公开的" : "无", "无；正式使用请另建数据目录", !demo),
+            new(Field: null, "密码散列", $"{rounds}轮", $"至少{MinRounds}轮；由系统管理员配置", rounds >= MinRounds),
+            new(Field: null, "演示账号", demo ? "有，密码是公开的" : "无", "无；正式使用请另建数据目录", !demo),
         ];
         var levelThreeDay = await policies.FindLevelThreeDay(ct);
         return TypedResults.Ok(new View(policy, row.Version, raised, checks, db.Caller.Address, levelThreeDay > today ? levelThreeDay : null));

@@ -24,11 +24,11 @@ internal static class AccessReview
         Topic = "people",
         IsSelectable = true,
         Tabs = new Tabs<AccessFinding, AccessDoubt>(each => each.Doubt),
-        ["name"] = new("人员或者系统", 24),
+        ["name"] = new("人员或系统", 24),
         ["doubt"] = new("情况", 17),
         ["why"] = new("说明", 46),
-        ["what"] = new("岗位或者凭据", 34),
-        ["lastUsed"] = new("最近使用") { EmptyText = "没有用过" },
+        ["what"] = new("岗位或凭据", 34),
+        ["lastUsed"] = new("最近使用") { EmptyText = "从未使用" },
         ["remedy"] = new("办法", each => each.Remedy.InChinese(), 12) { Hidden = true },
     };
 
@@ -57,7 +57,7 @@ internal static class AccessReview
             return Refusal.OfField("review-rows", "ids", $"一次请勾选1到{MaxAtOnce}行。");
         var rows = (await find.ListFindings(ct)).FindAll(each => ids.Contains(each.Id));
         var (permanentPosts, reason, done) = (await LastAdministrator.ListPermanentPosts(db, ct), request.Reason.Trim(), 0);
-        List<string> failures = rows.Count == ids.Count ? [] : [$"有{ids.Count - rows.Count}行已经不在清单里，没有处理。"];
+        List<string> failures = rows.Count == ids.Count ? [] : [$"有{ids.Count - rows.Count}行已经不在清单中，未处理。"];
         foreach (var row in rows)
             if (await ApplyRemedy(row) is { } why)
                 failures.Add($"{row.Name}：{why.Message}");

@@ -72,12 +72,7 @@ internal sealed class FindDoubtfulAccess(SignInDb db, RegistryDb registry)
                 && ownPosts.Exists(post => post.EnterpriseId is null)
                 && leavers[UserInput.NameKey(account.DisplayName)].ToList() is [var leftOn, ..]
             )
-                found.Add(
-                    finding with
-                    {
-                        Why = $"档案中的同名人员已于{BeijingTime.InChinese(leftOn)}离岗；这个账号没有关联档案，仍然可以登录，请核实是否同一人",
-                    }
-                );
+                found.Add(finding with { Why = $"档案中的同名人员已于{BeijingTime.InChinese(leftOn)}离岗；该账号未关联档案，仍然可以登录，请核实是否同一人" });
             if (ownPosts.Count > 0 && FindDisuse(account, ownPosts[0], lastUsed) is var (unused, explanation))
                 found.Add(finding with { Doubt = unused, Why = explanation });
             foreach (var post in ownPosts)
@@ -106,13 +101,13 @@ internal sealed class FindDoubtfulAccess(SignInDb db, RegistryDb registry)
         if (lastUsed is { } at)
             return DaysSince(at) >= UnusedDays ? (AccessDoubt.LongUnused, $"已有{DaysSince(at)}天没有使用") : null;
         var opened = account.PasswordSince is { } given ? BeijingTime.DayOf(given) : oldest.Since;
-        return opened.AddDays(FirstSignInDays) <= db.Today ? (AccessDoubt.NeverUsed, $"{BeijingTime.InChinese(opened)}开通以来没有登录过") : null;
+        return opened.AddDays(FirstSignInDays) <= db.Today ? (AccessDoubt.NeverUsed, $"{BeijingTime.InChinese(opened)}开通以来未登录过") : null;
     }
 
     private (AccessDoubt, string)? FindPostDoubt(Post post, Account account, Person? person, Dictionary<string, string> closedFirms, List<Entry> contracts)
     {
         if (closedFirms.GetValueOrDefault(post.EnterpriseId ?? "") is { } firm)
-            return (AccessDoubt.FirmClosed, $"{firm}已关闭；还有案件没有办完的，请办完再结束");
+            return (AccessDoubt.FirmClosed, $"{firm}已关闭；如还有案件未办结，请办结后再结束");
         if (post.Role == Role.EnterpriseClerk && FindEndedContract(post, account, contracts) is { } ended)
             return (
                 AccessDoubt.ContractEnded,
@@ -126,7 +121,7 @@ internal sealed class FindDoubtfulAccess(SignInDb db, RegistryDb registry)
             && post.OrganisationId is not null
             && post.OrganisationId != person.OrganisationId
             && !post.Division.StartsWith(DivisionScope.Prefix(person.Division), StringComparison.Ordinal)
-            ? (AccessDoubt.Moved, "档案中的单位不管辖这个岗位的地区")
+            ? (AccessDoubt.Moved, "档案中的单位不管辖该岗位的地区")
             : null;
     }
 
@@ -167,9 +162,9 @@ internal sealed class FindDoubtfulAccess(SignInDb db, RegistryDb registry)
             var (idleDays, age) = (DaysSince(lastUsed ?? key.IssuedAt), DaysSince(drawStep?.At ?? key.IssuedAt));
             var why =
                 drawStep is not null && people.GetValueOrDefault(drawStep.PersonId)?.LeftOn < today
-                    ? $"领取密钥的{drawStep.PersonName}已离岗；对方还在用的，请轮换"
+                    ? $"领取密钥的{drawStep.PersonName}已离岗；如对方仍在使用，请轮换"
                 : idleDays >= UnusedDays ? $"已有{idleDays}天没有使用"
-                : age >= MaxSecretAgeDays && !key.AwaitsDrawing ? $"已有{age}天没有轮换；对方还在用的，请轮换"
+                : age >= MaxSecretAgeDays && !key.AwaitsDrawing ? $"已有{age}天未轮换；如对方仍在使用，请轮换"
                 : null;
             if (why is not null)
                 found.Add(new(key.Id, AccountId: null, AccessDoubt.OldKey, key.Name, "接口密钥", why, lastUsed, AccessRemedy.RevokeKey));

@@ -186,7 +186,7 @@ public sealed class SealCheckTests
         var others = record.Signatures.FindAll(each => each.Role != SignatureRole.Interviewee);
 
         record.Signatures = others;
-        SealCheck.ListFaults(record, [Photo], Now).ShouldHaveSingleItem().Message.ShouldStartWith("被询问人甲还没有签名");
+        SealCheck.ListFaults(record, [Photo], Now).ShouldHaveSingleItem().Message.ShouldStartWith("被询问人甲尚未签名");
         record.Signatures = [.. others, signature with { ContentSha256 = "an earlier text" }];
         SealCheck.ListFaults(record, [Photo], Now).ShouldHaveSingleItem().Field.ShouldBe("signatures.interviewees");
         record.Signatures = [.. others, signature with { FileId = null, Refused = true, Reason = "不肯签", Witness = "张某" }];

@@ -100,7 +100,7 @@ public abstract class OffSiteTests(HostFixture host)
         var file = await wang.GetAsync($"/api/remote-checks/{check.Id()}").Done();
         var seen = file.GetProperty("thing").GetProperty("seen").EnumerateArray().Select(line => line.GetString()!).ToList();
         seen.ShouldContain(line => line.Contains("脱硫剂采购单据"));
-        seen.ShouldContain("自动监测：近30天都没有数据。", "a month without data says nothing about limits");
+        seen.ShouldContain("自动监测：近30天均无数据。", "a month without data says nothing about limits");
         file.GetProperty("papers").GetArrayLength().ShouldBe(1);
         (await lead.GetAsync($"/api/tasks/{task}").Done()).Text("state").ShouldBe("feedback");
         var rate = await lead.Read($"/api/datasets/checks/table?measures=off-site-rate&where=enterprise:{scene.EnterpriseId}");

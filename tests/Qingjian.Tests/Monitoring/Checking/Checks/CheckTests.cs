@@ -210,7 +210,7 @@ public abstract class CheckTests(HostFixture host)
             .GetProperty("lines")
             .EnumerateArray()
             .ShouldContain(line => line.GetProperty("code").GetString() == "P02" && line.GetProperty("cure").GetString()!.Length > 4);
-        answer.GetProperty("sentence").GetString()!.ShouldContain("需要说明或者改正");
+        answer.GetProperty("sentence").GetString()!.ShouldContain("需要说明或改正");
         answer.GetProperty("lines").EnumerateArray().ShouldAllBe(line => line.GetProperty("threshold").ValueKind == JsonValueKind.Null);
         using var officer = await scene.Officer();
         (await Findings(officer, scene)).GetProperty("total").GetInt32().ShouldBe(0);

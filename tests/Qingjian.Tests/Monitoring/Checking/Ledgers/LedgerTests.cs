@@ -89,7 +89,7 @@ public abstract class LedgerTests(HostFixture host)
         Lists.Faults(batch).Select(fault => fault.Split('：')[0]).ShouldBe(["行4 日期", "行5 日期"], batch.ToString());
         (await enterprise.TakeIn(batch)).GetProperty("taken").GetInt32().ShouldBe(2);
 
-        Lists.Faults(await Lists.AsPage(enterprise, "ledgers", head + "DA001,2026-11-15,510,0.8,96,\n")).Single().ShouldContain("请写明理由");
+        Lists.Faults(await Lists.AsPage(enterprise, "ledgers", head + "DA001,2026-11-15,510,0.8,96,\n")).Single().ShouldContain("请填写理由");
         var mended = await Lists.AsPage(enterprise, "ledgers", head + "DA001,2026-11-15,510,0.8,96,皮带秤复核\nDA001,2026-11-16,480,0.8,96,\n");
         mended.GetProperty("rows").EnumerateArray().Select(row => row.GetProperty("changes").GetArrayLength()).ShouldBe([1, 0]);
         await enterprise.TakeIn(mended);

@@ -51,7 +51,7 @@ public abstract class MorningTests(HostFixture host)
         (await Stage(engineer)).ShouldBe("contradicted");
         (await Only(engineer)).Each("checks", "found").ShouldBe(["有2个时段没有数据标记"]);
         host.Clock.Advance(TimeSpan.FromDays(2));
-        (await Only(engineer)).Each("checks", "found").ShouldBe(["有2个时段没有数据标记", "没有再出现"]);
+        (await Only(engineer)).Each("checks", "found").ShouldBe(["有2个时段没有数据标记", "未再出现"]);
 
         await engineer.PostAsJsonAsync("/api/morning/clue", new { which.keys, advice = "建议夜间到场" }).Done();
         await host.DeliverEvents();

@@ -16,7 +16,7 @@ public class GapCauseTests
         GapCause.Of(Nothing).Code.ShouldBe("not-sent");
         GapCause.Of(Nothing with { Moments = 40 }).Text.ShouldContain("实时数据已收到40组");
         GapCause.Of(Nothing with { Moments = 40, Minutes = 6 }).Text.ShouldContain("分钟数据已收到6组");
-        GapCause.Of(Nothing with { SilentSince = Since }).Text.ShouldBe("链路中断：自11月18日03:20起没有收到任何报文");
+        GapCause.Of(Nothing with { SilentSince = Since }).Text.ShouldBe("链路中断：自11月18日03:20起未收到任何报文");
         GapCause
             .Of(Nothing with { SilentSince = Since, Refused = 4, RefusedFor = "校验码错误" })
             .Text.ShouldBe("期间有4条报文未通过校验，进入隔离区（校验码错误）");

@@ -167,7 +167,7 @@ public abstract class TransmissionTests(HostFixture host)
             .EnumerateArray()
             .Single();
         (gap.GetProperty("hours").GetInt32(), gap.GetProperty("factors").GetArrayLength()).ShouldBe((23, 3));
-        gap.GetProperty("cause").GetString().ShouldBe("链路正常，分钟数据已收到1组，数采仪没有上报小时数据");
+        gap.GetProperty("cause").GetString().ShouldBe("链路正常，分钟数据已收到1组，数采仪未上报小时数据");
         using var stranger = await host.As(Role.MonitoringEngineer, "420000");
         (await stranger.GetFromJsonAsync<JsonElement>($"/api/transmission?level=outlet&{Days}")).GetProperty("total").GetInt32().ShouldBe(0);
         (await stranger.GetAsync($"/api/transmission/calendar?outletId={bad.OutletId}&month=2026-11-01")).StatusCode.ShouldBe(HttpStatusCode.NotFound);

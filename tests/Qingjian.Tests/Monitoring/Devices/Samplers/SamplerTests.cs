@@ -256,7 +256,7 @@ public abstract class SamplerTests(HostFixture host)
         (await officer.GetFromJsonAsync<JsonElement>($"/api/samplers/{sampler}")).GetProperty("tasks")[0].GetProperty("state").GetString().ShouldBe("queued");
         host.Clock.SetBeijing(2026, 11, 18, 11);
         var file = await Followed(scene, officer, sampler, "failed");
-        file.GetProperty("tasks")[0].GetProperty("outcome").GetString()!.ShouldContain("没有连接");
+        file.GetProperty("tasks")[0].GetProperty("outcome").GetString()!.ShouldContain("未连接");
         using var stranger = await host.As(Role.SupervisionOfficer, "611021");
         (await stranger.GetAsync($"/api/samplers/{sampler}")).StatusCode.ShouldBe(HttpStatusCode.NotFound);
         (await officer.PostAsJsonAsync("/api/samplers", Form(scene, 24, true)).Code()).ShouldBe("sampler-twice");

@@ -60,7 +60,7 @@ public abstract class ForwardingTests(HostFixture host)
         picky.Heard.Count(each => each.Frame == ofA[1]).ShouldBeGreaterThan(1);
         queue.GetProperty("figures").GetProperty("givenUp").GetInt32().ShouldBe(1);
         queue.Each("faults", "words").ShouldContain(words => words.StartsWith($"已放弃 {a}", StringComparison.Ordinal));
-        queue.Each("faults", "words").ShouldContain(words => words.Contains("CN=1011，没有执行", StringComparison.Ordinal));
+        queue.Each("faults", "words").ShouldContain(words => words.Contains("CN=1011，未执行", StringComparison.Ordinal));
 
         // What waits is counted, told and kept beyond its time.
         await Until(engineer, toDown, "unreachable", sent: 0, waiting: 7);

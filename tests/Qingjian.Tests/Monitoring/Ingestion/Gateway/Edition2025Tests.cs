@@ -87,7 +87,7 @@ public abstract partial class Edition2025Tests(HostFixture host)
         KeyPlan.DescribeWarning(station, due).ShouldBeNull();
         host.Clock.Advance(TimeSpan.FromDays(91));
         var warnings = (await engineer.Read($"/api/links/{monitor}")).GetProperty("link").GetProperty("warnings");
-        warnings[0].GetString().ShouldStartWith("密钥到期后没有换成");
+        warnings[0].GetString().ShouldStartWith("密钥到期后未能更换");
         using var later = logger = new Logger2025(host, logger.Mn);
         logger.Send(2011, logger.Values, keys[^1], flag: 8);
         await Takes();

@@ -244,7 +244,7 @@ public abstract partial class GatewayHttpTests(HostFixture host)
         logger.Answer(400).ShouldBeNull();
         var held = (await Held(engineer, mn)).GetProperty("items")[0];
         held.Text("reason").ShouldBe("encrypted-no-key");
-        held.Text("detail").ShouldContain("密钥解不开");
+        held.Text("detail").ShouldContain("密钥无法解密");
 
         var source = await engineer.GetAsync($"/api/sources/{enterprise}").Done();
         var shown = source.GetProperty("monitors")[0];

@@ -57,7 +57,7 @@ public abstract class EnteredOutageTests(HostFixture host)
         (await Rate(engineer, plant, 19)).ShouldBe("due 0, excused 72, then 0, met null");
         (await Rate(engineer, dead, 19)).ShouldBe("due 72, excused 0, then 72, met false");
         (await engineer.Read($"/api/transmission/hour?outletId={plant.OutletId}&at=2026-11-19T02:00:00Z")).Text("cause").ShouldContain(Reason);
-        (await engineer.Read($"/api/transmission/hour?outletId={dead.OutletId}&at=2026-11-19T02:00:00Z")).Text("cause").ShouldEndWith("所以不剔除");
+        (await engineer.Read($"/api/transmission/hour?outletId={dead.OutletId}&at=2026-11-19T02:00:00Z")).Text("cause").ShouldEndWith("因此不予剔除");
         (await OpenOrders(plant)).ShouldBeEmpty();
         (await OpenOrders(dead)).ShouldBe(["silence", "unmarked_gap"]);
         (await Gaps(plant), await Gaps(dead) > 0, await Upkeep(furnace)).ShouldBe((0, true, false));

@@ -258,7 +258,7 @@ public abstract class FlagTests(HostFixture host)
         (await Cells(officer, scene, "flagText")).ShouldBe("Td B B T… Td Sr");
         (await Reasons(scene)).ShouldBe("flag-Td exceeded flag-B suspect flag-Td exceeded");
         var change = await Change(officer, scene);
-        foreach (var part in new[] { "3项不再超标", "2项改判超标", "2个值读不到原始报文" })
+        foreach (var part in new[] { "3项不再超标", "2项改判超标", "2个值无法读取原始报文" })
             change.Text("summary").ShouldContain(part);
         change.Each("lines", "before").ShouldContain(words => words.EndsWith("600 mg/m3", StringComparison.Ordinal));
         var found = await officer.Read($"/api/search/matters?q={change.Each("orders", "number").ShouldHaveSingleItem()}");

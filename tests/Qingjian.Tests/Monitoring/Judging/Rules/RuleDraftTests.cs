@@ -50,7 +50,7 @@ public abstract class RuleDraftTests(HostFixture host)
                 .ShouldBe(new(2026, 12, 31, 23, 59, 59, 999, TimeSpan.FromHours(8)));
         (await Waiting(author)).ShouldBeEmpty();
         (await Next(author)).ShouldBe(["try", "withdraw"]);
-        (await Next(second)).ShouldBe(["try", "enact: 草案还没有试算。请先选一段历史数据试算，看过差异后再施行。", "withdraw"]);
+        (await Next(second)).ShouldBe(["try", "enact: 草案尚未试算。请先选一段历史数据试算，查看差异后再施行。", "withdraw"]);
         (await second.PostAsJsonAsync($"/api/rule-drafts/{id}/enact", new { version = 1, reason = "办公会决定" }).Code()).ShouldBe("not-tried");
 
         (await author.PostAsJsonAsync($"/api/rule-drafts/{id}/trials", new { from = "2026-11-17", to = "2026-11-18" }).Code()).ShouldBe("period-open");

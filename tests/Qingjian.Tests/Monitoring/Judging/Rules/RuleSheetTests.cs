@@ -49,7 +49,7 @@ public abstract class RuleSheetTests(HostFixture host)
         (await legal.Box("todo")).ShouldContain(draft.Split('/')[^1]);
         (await Lacks()).ShouldContain(lack => lack.Path == "/rule-drafts?state=draft");
         (await Enact(engineer, draft).Code()).ShouldBe("no-duty");
-        Messages(await Lists.Upload(engineer, Standard, Sheet(30))).ShouldHaveSingleItem().ShouldContain("已经有一份在等待核对");
+        Messages(await Lists.Upload(engineer, Standard, Sheet(30))).ShouldHaveSingleItem().ShouldContain("已有一份草案待核对");
 
         await Enact(legal, draft).Done();
         Limits("DB64/ 9001-2020", "一级", new(2021, 1, 1)).ShouldBe(["w01018 40 mg/L", "w21011 0.30 mg/L", "w01001 6-9 "]);

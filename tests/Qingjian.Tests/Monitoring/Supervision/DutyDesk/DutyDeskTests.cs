@@ -124,7 +124,7 @@ public abstract class DutyDeskTests(HostFixture host)
             await host.InScope(services =>
                 services
                     .GetRequiredService<PlatformDb>()
-                    .Outbox.CountAsync(row => row.Type == StoredNameAttribute.Of(typeof(OutsideNotice)) && row.Content.Contains($"\"警情{position}\""))
+                    .Outbox.CountAsync(row => row.Type == StoredNameAttribute.Of(typeof(OutsideNotice)) && row.Content.Contains($"\"报警{position}\""))
             )
         ).ShouldBe(1);
         using var enterprise = await scene.Enterprise();

@@ -57,7 +57,7 @@ public abstract class GuessingTests(HostFixture host)
         var refused = await host.InScope(scope =>
             scope.GetRequiredService<PlatformDb>().Audit.Where(row => row.At >= since && row.Result == "refused").ToListAsync()
         );
-        refused.Count(row => row.ObjectId == leader.Id && row.Reason == "口令不对").ShouldBe(20);
+        refused.Count(row => row.ObjectId == leader.Id && row.Reason == "密码不正确").ShouldBe(20);
         refused.Count(row => row.Kind == "account.lock").ShouldBe(2);
         var summed = refused
             .Where(row => row.Kind == "session.failures")

@@ -99,8 +99,8 @@ public sealed class IdentitySettingTests(IdentitySettingTests.WithServices host)
     [InlineData(Wang, "no", "subject", "007")]
     [InlineData(Wang, "uid", "fault", "字段有：cas:user、cn、no")]
     [InlineData("<authenticationFailure code='INVALID_SERVICE'>未登记</authenticationFailure>", "", "fault", "INVALID_SERVICE 未登记")]
-    [InlineData("<authenticationFailure/>" + Wang, "", "fault", "不合协议")]
-    [InlineData("<br>", "", "fault", "不合协议")]
+    [InlineData("<authenticationFailure/>" + Wang, "", "fault", "不符合协议")]
+    [InlineData("<br>", "", "fault", "不符合协议")]
     public async Task The_answer_of_CAS_names_one_person_or_says_why_not(string says, string field, string part, string shown)
     {
         using var security = await host.As(Role.SecurityAdministrator);
@@ -129,7 +129,7 @@ public sealed class IdentitySettingTests(IdentitySettingTests.WithServices host)
     [InlineData("""{"data":{"id":"138****0000"}}""", "不能区分用户")]
     [InlineData("""{"data":{"id":0}}""", "不能区分用户")]
     [InlineData("""{"data":[{"id":1},{"id":2}]}""", "多个值")]
-    [InlineData("<html>", "用户信息地址没有给出结果")]
+    [InlineData("<html>", "用户信息地址未给出结果")]
     public async Task User_info_that_names_no_single_person_lets_nobody_in(string says, string fault)
     {
         using var security = await host.As(Role.SecurityAdministrator);

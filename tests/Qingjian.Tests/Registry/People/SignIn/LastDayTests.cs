@@ -185,7 +185,7 @@ public abstract class LastDayTests(HostFixture host)
         using var unjoined = await host.As(Role.EnforcementOfficer, bureau.County, name: "马退休");
         await LeaveOn(bureau.Security, leaver, "2026-11-01").Done();
         var rows = (await bureau.Security.Read(Review)).GetProperty("items").EnumerateArray();
-        rows.Single(row => row.Text("doubt") == "left").Text("why").ShouldContain("没有关联档案");
+        rows.Single(row => row.Text("doubt") == "left").Text("why").ShouldContain("未关联档案");
     }
 
     [Fact]

@@ -57,7 +57,7 @@ public abstract class SecondFactorTests(HostFixture host)
         (await again.Enter(account, phone.Recovery[1])).ShouldBe("code-wrong");
 
         var trail = await host.Trail(account.Id);
-        trail.Select(row => row.Title).ShouldContain("登录（口令和恢复码）");
+        trail.Select(row => row.Title).ShouldContain("登录（密码和恢复码）");
         var kept = await host.InScope(scope => scope.GetRequiredService<SignInDb>().Factors.SingleAsync(factor => factor.AccountId == account.Id));
         JsonSerializer.Serialize(new { kept, trail }).ShouldNotContain(Base32Encoding.ToString(phone.Secret));
 

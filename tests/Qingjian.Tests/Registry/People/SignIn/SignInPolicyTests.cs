@@ -128,7 +128,7 @@ public sealed class SignInPolicyTests(SqliteHost host) : IClassFixture<SqliteHos
         host.Clock.Advance(TimeSpan.FromDays(400));
         using var browser = await host.SignedIn(account);
         var session = await browser.GetAsync("/api/session").Done();
-        (session.GetProperty("passwordDue").GetBoolean(), session.Text("passwordRule")).ShouldBe((false, "口令至少 12 个字符。"));
+        (session.GetProperty("passwordDue").GetBoolean(), session.Text("passwordRule")).ShouldBe((false, "密码至少 12 个字符。"));
         (await Change(Visitors.Password, "Huanbao@20261118")).ShouldBe("weak-password");
         (await Change(Visitors.Password, "teapotonshelf")).ShouldBe("");
         (await Change("teapotonshelf", Visitors.Password)).ShouldBe("");
