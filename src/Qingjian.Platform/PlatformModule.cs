@@ -43,6 +43,12 @@ namespace Qingjian.Platform;
 /// <summary>The platform infrastructure: storage, access, events, evidence queue, files, live updates.</summary>
 public static class PlatformModule
 {
+    /// <summary>Delivers the events that wait, and those that their handlers publish.</summary>
+    public static async Task DeliverPendingEvents(this IServiceProvider services, CancellationToken ct)
+    {
+        while (await services.GetRequiredService<Dispatcher>().DeliverPending(ct) > 0) { }
+    }
+
     /// <summary>Registers the platform infrastructure.</summary>
     public static IServiceCollection AddPlatform(this IServiceCollection services, IConfiguration configuration)
     {

@@ -136,7 +136,7 @@ var people = options.TextOrNull("pages") is { } pages
     }
     : null;
 if (people is not null && options.Has("with-demo"))
-    await people.PlayPast(new DemoLink(), cancellation.Token);
+    await people.PlayPast(new DemoLink(), plants, cancellation.Token);
 
 // Judging weeks of data would take the processor from the offices.
 var firstRound = people?.FirstRound ?? Task.CompletedTask;

@@ -4,7 +4,7 @@ namespace Qingjian.Host.Demo;
 /// the command <c>demo</c> creates this clock, and only that command's simulator advances it.</summary>
 internal sealed class DemoClock : TimeProvider
 {
-    // The longest matter takes 35 working days, which may span the Spring Festival.
+    // The first matter begins 36 working days back, which may span the Spring Festival.
     private static readonly TimeSpan ReplayPeriod = TimeSpan.FromDays(70);
 
     // The matters are written for the Code.

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Qingjian.Platform;
 
 namespace Qingjian.Host.Demo;
 
@@ -91,6 +92,8 @@ internal static class LiveDemo
                 else if (line.Split(' ') is ["time", var time])
                 {
                     simulatesPast = true;
+                    // What follows from a step must bear that step's time, and not the next one's.
+                    await app.Services.DeliverPendingEvents(CancellationToken.None);
                     demoClock?.MoveTo(DateTimeOffset.Parse(time, CultureInfo.InvariantCulture));
                     var behind = demoClock?.Behind.Ticks ?? 0;
                     if (behind == 0)

@@ -86,6 +86,42 @@ public sealed class DemoCityTests
         }
     }
 
+    [Fact]
+    public void Stacks_differ_by_kind_and_no_outlet_is_far_above_its_permit()
+    {
+        using var city = JsonDocument.Parse(File.ReadAllBytes(City));
+        List<(string Kind, double Oxygen, double Flow)> stacks = [];
+        foreach (var outlet in city.RootElement.GetProperty("enterprises").EnumerateArray().SelectMany(firm => firm.GetProperty("outlets").EnumerateArray()))
+        {
+            var factors = outlet.GetProperty("factors").EnumerateArray().ToDictionary(factor => factor.Text("code"));
+            var flow = LevelOf(factors.ContainsKey("a00000") ? "a00000" : "w00000");
+            foreach (var (code, factor) in factors)
+                if (factor.TryGetProperty("yearlyTonnes", out var permitted))
+                    (LevelOf(code) * flow * 86_400 * 365 / 1e9 / permitted.GetDouble()).ShouldBeInRange(0.5, 1.3);
+            if (factors.ContainsKey("a19001"))
+                stacks.Add((outlet.GetProperty("standard").Text("category"), LevelOf("a19001"), flow));
+
+            double LevelOf(string code) => factors[code].GetProperty("level").GetDouble();
+        }
+        stacks.Where(stack => stack.Kind == "锅炉-新建燃气").ShouldAllBe(stack => stack.Oxygen < 6 && stack.Flow < 15);
+        stacks.Where(stack => stack.Kind == "钢铁烧结机/球团焙烧设备").ShouldAllBe(stack => stack.Oxygen > 14 && stack.Flow > 150);
+        stacks.Select(stack => stack.Flow).ShouldBeUnique();
+    }
+
+    [Fact]
+    public void The_firm_of_the_guided_tour_neither_tampers_nor_exceeds_on_any_day()
+    {
+        using var city = JsonDocument.Parse(File.ReadAllBytes(City));
+        var firm = city.RootElement.GetProperty("enterprises").EnumerateArray().Single(each => each.Says("name", FieldOffice.Toured));
+        var (place, plant) = CityPlants.Read(City).Index().Single(each => each.Item.Mn == firm.GetProperty("outlets")[0].GetProperty("monitor").Text("mn"));
+        for (var hour = new DateTime(2027, 1, 1); hour.Year == 2027; hour = hour.AddHours(1))
+            foreach (var factor in plant.Factors)
+            {
+                Tampering.Sent(place, factor, hour, 1000 * Script.Excess(plant, place, factor, hour)).ShouldBe(1000);
+                (Script.FlatLine(plant, place, factor, hour), Script.Copied(plant, place, hour)).ShouldBe((false, hour));
+            }
+    }
+
     [Theory]
     [InlineData(1, 2)]
     [InlineData(4, 6)]

@@ -89,6 +89,13 @@ internal sealed class Logger(Plant plant, int place, string host, int port, Time
         }
     }
 
+    /// <summary>Connects once, and sends the hours since the midnight so many days ago and the present values.</summary>
+    public async Task SendHours(int days, CancellationToken ct)
+    {
+        await using var link = await Link.Open(host, port, onRequest: null, plant.Key?.Codec, ct);
+        await Fill(link, [.. Past(days).Where(send => send.Command == 2061), (2011, Seconds(Now()))], ct);
+    }
+
     private DateTime Now() => clock.GetUtcNow().ToOffset(Beijing).DateTime;
 
     // Hours and days of the whole stretch, minutes of its last two days. Some hours come in reversed order, some never.

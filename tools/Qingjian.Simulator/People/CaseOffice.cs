@@ -31,7 +31,12 @@ internal sealed record Offence(string Cause, string Facts, string Picture, int F
 
     /// <summary>What the party answers when it is asked why. Without it nobody is interviewed.</summary>
     public string? Excuse { get; init; }
-    public bool Sampled { get; init; }
+
+    /// <summary>The factors of a sample that is taken at the outlet.</summary>
+    public string? Sampled { get; init; }
+
+    /// <summary>Nothing is seen on site, and only the laboratory's report proves the offence.</summary>
+    public bool AwaitsResults { get; init; }
 }
 
 /// <summary>Takes what one visit found to a penalty on the spot or through a case.</summary>
@@ -148,6 +153,8 @@ internal sealed class CaseOffice(Func<string, CancellationToken, Task<Person>> s
             yield break;
         yield return new(Workdays: 1);
         await Publish(ct);
+        yield return new(Minutes: 30);
+        await ReportCredit(ct);
         if (offence.Reach is Reach.Published)
             yield break;
         yield return new(Workdays: 3);
@@ -177,6 +184,17 @@ internal sealed class CaseOffice(Func<string, CancellationToken, Task<Person>> s
                 return;
             }
         throw new KeyNotFoundException($"No publication was prepared for the case {caseId}.");
+    }
+
+    private async Task ReportCredit(CancellationToken ct)
+    {
+        var desk = await signIn("fagui", ct);
+        foreach (var batch in await desk.Rows("api/credit-batches?state=collecting", ct))
+        {
+            var path = $"api/credit-batches/{batch.Text("id")}";
+            await desk.Take(path, "seal", new { }, ct);
+            await desk.Take(path, "send", new { sentOn = Today, receipt = "平台已接收。" }, ct);
+        }
     }
 
     private async Task PunishOnSpot(string clue, CancellationToken ct)

@@ -45,6 +45,7 @@ internal sealed class CrimeOffice(Func<string, CancellationToken, Task<Person>> 
             toCounty = false,
         };
         await officer.Take(transfer, "deliver", receivers, ct);
+        await EnterOnPlatform(transfer, ct);
         if (offence.Reach is Reach.Disputed)
             await foreach (var pause in Dispute(transfer, ct))
                 yield return pause;
@@ -115,7 +116,11 @@ internal sealed class CrimeOffice(Func<string, CancellationToken, Task<Person>> 
         );
         yield return new(Workdays: 2);
         await officer.Take(transfer, "ask-supervision", new { reason = "暗管起点在该公司车间内，建议监督立案。" }, ct);
+        await EnterOnPlatform(transfer, ct);
     }
+
+    private Task EnterOnPlatform(string transfer, CancellationToken ct) =>
+        officer.Take(transfer, "enter", new { entry = $"演衔接{clock.GetUtcNow():yyyyMMdd}01" }, ct);
 
     private static async Task<object> Ticks(Person approver, string id, CancellationToken ct) =>
         (await approver.Rows($"api/approvals/{id}/approve", ct)).ConvertAll(item => new

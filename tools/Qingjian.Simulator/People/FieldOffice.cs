@@ -27,6 +27,9 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
     /// <summary>The guided tour finds its matter by this name, so the firm has no other complaint, clue, task or case.</summary>
     public const string Toured = "商州平湖矿业";
 
+    private const string TodaysMatter = "河长巡河时发现厂区下游水体浑浊";
+    private static readonly string[] TodaysFirms = ["镇安兰谷矿业", "镇安云台纸业", "洛南弘毅印染", "丹凤朝阳纸业"];
+
     private static readonly Offence Dust =
             new("V030", "破碎车间没有密闭，粉尘直接外排", "crusher.jpg", 46_000, Reach.Closed)
             {
@@ -51,7 +54,8 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
         Rock = new("V043", "废石堆场没有防渗、防流失措施", "rock.jpg", 0, Reach.Ordered),
         Solvent = new("V029", "溶剂回收工段的废气没有密闭收集", "tanks.jpg", 0, Reach.Filed),
         Sand = new("V031", "砂石露天堆放，没有苫盖", "sand.jpg", 0, Reach.Filed),
-        NewLine = new("V019", "新增的生产线没有填报排污登记信息", "line.jpg", 2_000, Reach.OnSpot) { Sampled = true };
+        NewLine = new("V019", "新增的生产线没有填报排污登记信息", "line.jpg", 2_000, Reach.OnSpot) { Sampled = "化学需氧量、氨氮" },
+        Phenol = new("V003", "总排口废水中挥发酚浓度超过排放标准", "", 0, Reach.Filed) { Sampled = "挥发酚、悬浮物", AwaitsResults = true };
 
     private static readonly Visit[] Visits =
     [
@@ -61,6 +65,7 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
         new(24, "洛南青岭食品", "zhifa2", "谢晓明、陶雨桐", "air", "夜间有恶臭", "cityLine", "smell", PoolSmell),
         new(20, "商州天池热力", "zhifa1", "秦佳佳、秦雪峰", "air", "检查脱硫、除尘设施"),
         new(17, "商南久安食品", "zhifa1", "秦雪峰、陶雨桐", "noise", "冷库机组夜间噪声扰民", "hotline", "noise"),
+        new(16, "商南秦川药业", "zhifa1", "秦雪峰、陶雨桐", "water", "对总排口废水开展执法监测", Found: Phenol),
         new(14, "洛南八达药业", "zhifa1", "谢晓明、秦雪峰", "water", "检查废水处理设施和台账"),
         new(13, "柞水碧潭表面处理", "zhifa1", "秦雪峰、陶雨桐", "water", "厂外沟道的水发绿", "cityLine", "sewage", Bypass),
         new(12, "镇安东峪食品", "zhifa2", "陶雨桐、秦雪峰", "water", "厂外水沟发黑", "web", "sewage"),
@@ -86,6 +91,48 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
 
     /// <summary>A clue becomes a task, which waits for its officers.</summary>
     public async Task LookInto(Person lead, string clue, CancellationToken ct) => await Triage(lead, await Verify(lead, clue, ct), ct);
+
+    /// <summary>Keeps one approved visit for today on the phone of the demo's officer. One that nobody has begun is moved to today.</summary>
+    public async Task PlanToday(CancellationToken ct)
+    {
+        const string crew = "秦雪峰、陶雨桐";
+        var (lead, officer) = (await signIn("zhidui", ct), await signIn("zhifa1", ct));
+        var today = DateOnly.FromDateTime(clock.GetUtcNow().ToOffset(TimeSpan.FromHours(8)).DateTime);
+        var earlier = (await lead.Rows($"api/clues?q={TodaysMatter}&size=200", ct)).ConvertAll(clue => $"api/clues/{clue.Text("id")}");
+        string? task = null;
+        foreach (var clue in earlier)
+        {
+            if ((await lead.Get(clue, ct)).Text("taskId") is not { Length: > 0 } id)
+                continue;
+            var known = await lead.Get($"api/tasks/{id}", ct);
+            if (known.Text("visitOn") == $"{today:O}")
+                return;
+            if (known.Text("state") is "dispatched" or "accepted")
+                task = $"api/tasks/{id}";
+        }
+        if (task is null)
+        {
+            var visit = new Visit(0, TodaysFirms[earlier.Count % TodaysFirms.Length], "zhifa1", crew, "water", TodaysMatter, "other");
+            task = await Verify(lead, await Register(lead, visit, await lead.Find("api/sources", visit.Firm, ct), ct), ct);
+            await Triage(lead, task, ct);
+            await Send(lead, task, crew, ct);
+        }
+        else
+        {
+            var ids = await FindPeople(lead, crew, ct);
+            var change = new
+            {
+                lead = ids[0],
+                second = ids[1],
+                visitOn = today,
+                reason = "原定日期另有任务，改到今天。",
+            };
+            await lead.Take(task, "reassign", change, ct);
+            await Approve(task, ct);
+        }
+        if ((await officer.Get(task, ct)).Text("state") == "dispatched")
+            await officer.Take(task, "accept", new { }, ct);
+    }
 
     /// <summary>Two officers go where a clue leads, together with whoever reported it. Their record waits for the head.</summary>
     public async IAsyncEnumerable<Pause> GoWith(Person lead, string clue, string personId, [EnumeratorCancellation] CancellationToken ct)
@@ -142,6 +189,9 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
             yield return pause;
         if (visit.Source is null)
             await officer.Take(task, "outreach", new { matter = Taught(visit.Element), people = 2 + visit.Age % 4 }, ct);
+        if (found is { AwaitsResults: true })
+            await foreach (var pause in new HandSample(officer, clock).Follow(visit.Firm, ct))
+                yield return pause;
         yield return new(Minutes: found?.Reach is Reach.OnSpot ? 5 : 70);
         await lead.Take(task, "verify", new { }, ct);
         await lead.Take(task, "close", new { }, ct);
@@ -202,20 +252,20 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
     {
         if (visit.Source is null)
             return $"api/tasks/{(await lead.Post("api/tasks", new { enterpriseId, element = visit.Element, matter = visit.Matter }, ct)).Text("id")}";
-        if (visit.Nuisance is null)
-            await lead.Post(
-                "api/clues",
-                new
-                {
-                    sourceCode = visit.Source,
-                    foundAt = clock.GetUtcNow(),
-                    enterpriseId,
-                    element = visit.Element,
-                    content = visit.Matter,
-                },
-                ct
-            );
-        return await Verify(lead, await Clue(lead, visit, ct), ct);
+        return await Verify(lead, visit.Nuisance is null ? await Register(lead, visit, enterpriseId, ct) : await Clue(lead, visit, ct), ct);
+    }
+
+    private Task<string> Register(Person lead, Visit visit, string enterpriseId, CancellationToken ct)
+    {
+        var clue = new
+        {
+            sourceCode = visit.Source,
+            foundAt = clock.GetUtcNow(),
+            enterpriseId,
+            element = visit.Element,
+            content = visit.Matter,
+        };
+        return lead.Add("api/clues", clue, ct);
     }
 
     private static async Task<string> Verify(Person lead, string clue, CancellationToken ct) =>
@@ -239,10 +289,15 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
 
     private async Task Send(Person lead, string task, string names, CancellationToken ct)
     {
-        var people = (await lead.Get("api/joint-sessions/people", ct)).EnumerateArray().ToList();
-        var crew = Array.ConvertAll(names.Split('、'), name => people.First(one => one.Text("name") == name).Text("personId"));
+        var crew = await FindPeople(lead, names, ct);
         await lead.Take(task, "dispatch", new { lead = crew[0], second = crew[1] }, ct);
         await Approve(task, ct);
+    }
+
+    private static async Task<string[]> FindPeople(Person lead, string names, CancellationToken ct)
+    {
+        var people = (await lead.Get("api/joint-sessions/people", ct)).EnumerateArray().ToList();
+        return Array.ConvertAll(names.Split('、'), name => people.First(one => one.Text("name") == name).Text("personId"));
     }
 
     // The firm's loggers may have brought clues of their own.

@@ -37,9 +37,8 @@ internal sealed class FrontDesk(Func<string, CancellationToken, Task<Person>> si
         }
         if (!await lead.SeesAny("api/listings", ct))
             await List(lead, ct);
-        if (!await lead.SeesAny("api/emergencies", ct))
-            await Drill(lead, ct);
-        await Diary.AtOnce(Patrol(ct));
+        foreach (var matter in Matters(ct))
+            await Diary.AtOnce(matter.Steps);
         await IssueKey(ct);
     }
 
@@ -65,8 +64,13 @@ internal sealed class FrontDesk(Func<string, CancellationToken, Task<Person>> si
         }
     }
 
-    private async Task Drill(Person lead, CancellationToken ct)
+    public Matter[] Matters(CancellationToken ct) => [new("Drill", 9, Drill(ct)), new("GridReport", 3, Patrol(ct))];
+
+    private async IAsyncEnumerable<Pause> Drill([EnumeratorCancellation] CancellationToken ct)
     {
+        var lead = await signIn("zhidui", ct);
+        if (await lead.SeesAny("api/emergencies", ct))
+            yield break;
         var alarm = new
         {
             title = "尾矿库泄漏应急演练",
@@ -77,11 +81,39 @@ internal sealed class FrontDesk(Func<string, CancellationToken, Task<Person>> si
             drill = true,
         };
         var emergency = await lead.Add("api/emergencies", alarm, ct);
-        await lead.Take(emergency, "step", new { name = "核实情况", note = "已向企业值班人员核实。" }, ct);
-        await lead.Take(emergency, "step", new { name = "到达现场", note = "应急组和监测人员已到场。" }, ct);
+        (int Minutes, string Name, string Note)[] steps =
+        [
+            (10, "核实情况", "已向企业值班人员核实。"),
+            (65, "到达现场", "应急组和监测人员已到场。"),
+            (20, "布点监测", "已在泄漏点上游和下游布点采样。"),
+            (20, "切断污染源", "已封堵排水管，并在沟道筑坝拦截。"),
+        ];
+        foreach (var (minutes, name, note) in steps)
+        {
+            yield return new(Minutes: minutes);
+            await lead.Take(emergency, "step", new { name, note }, ct);
+        }
+        var report = new
+        {
+            kind = "first",
+            to = "演示市人民政府",
+            text = "（演练）尾矿库排水管破损，泄漏已封堵，尾矿水已拦截在沟道内。",
+        };
+        await lead.Take(emergency, "report", report, ct);
+        yield return new(Minutes: 90);
+        await lead.Take(emergency, "end", new { reason = "演练科目全部完成。" }, ct);
+        yield return new(Workdays: 1);
+        var notes = new
+        {
+            way = "inField",
+            units = "市执法支队、市环境监测站、柞水分局",
+            people = 18,
+            subjects = "接报核实、应急监测、封堵拦截、信息报告",
+            findings = "拦截用的沙袋数量不足。",
+        };
+        await lead.Take(emergency, "drill", notes, ct);
+        await lead.Take(emergency, "review", new { lessons = "各步骤均在预案时限内完成。已要求企业补足应急物资。" }, ct);
     }
-
-    public Matter GridReport(CancellationToken ct) => new("GridReport", 3, Patrol(ct));
 
     private async IAsyncEnumerable<Pause> Patrol([EnumeratorCancellation] CancellationToken ct)
     {

@@ -28,6 +28,19 @@ internal sealed class OrderDesk(Func<string, CancellationToken, Task<Person>> si
         return await Answered(officer, ct) is not null;
     }
 
+    public static Task Answer(Person firm, string order, (string Cause, string Text, string Measures) said, CancellationToken ct)
+    {
+        var answer = new
+        {
+            cause = said.Cause,
+            text = said.Text,
+            measures = said.Measures,
+            marks = Array.Empty<object>(),
+            fileIds = Array.Empty<string>(),
+        };
+        return firm.Take(order, "answer", answer, ct);
+    }
+
     // The path of an order that waits for its check. If none does, an enterprise answers one.
     private async Task<string?> Answered(Person officer, CancellationToken ct)
     {
@@ -38,16 +51,7 @@ internal sealed class OrderDesk(Func<string, CancellationToken, Task<Person>> si
             var firm = await signIn(account, ct);
             if (await Orders(firm, "issued", ct) is not [.., var oldest])
                 continue;
-            var (cause, text, measures) = Answers[oldest.Trigger];
-            var answer = new
-            {
-                cause,
-                text,
-                measures,
-                marks = Array.Empty<object>(),
-                fileIds = Array.Empty<string>(),
-            };
-            await firm.Take(oldest.Path, "answer", answer, ct);
+            await Answer(firm, oldest.Path, Answers[oldest.Trigger], ct);
             return oldest.Path;
         }
         return null;

@@ -18,8 +18,8 @@ internal sealed class PersonnelOffice(Func<string, CancellationToken, Task<Perso
         [Township] = 2,
     };
 
-    /// <summary>Days since the last post training, where it is not recent: one is near its end, one beyond.</summary>
-    private static readonly Dictionary<string, int> TrainedBefore = new() { ["窦文博"] = 1780, ["孔佳东"] = 1900 };
+    /// <summary>Days since the last post training, where it is not recent: it is near its end.</summary>
+    private static readonly Dictionary<string, int> TrainedBefore = new() { ["窦文博"] = 1780 };
 
     private static readonly Dictionary<string, string[]> Devices = new()
     {

@@ -28,10 +28,13 @@ internal sealed class SiteVisit(Person officer, string task, TimeProvider clock)
             await Task.Delay(TimeSpan.FromMilliseconds(50), clock, ct);
         var endedAt = clock.GetUtcNow();
         var content = Content(blank, found, startedAt, endedAt);
+        if (found?.Sampled is { } factors)
+            content["samples"] = new[] { await Sample(blank.Text("id"), factors, startedAt + (endedAt - startedAt) / 3, ct) };
         if (party is not null)
             content["partyName"] = party;
         var items = blank.GetProperty("checklist") is { ValueKind: JsonValueKind.Object } list ? list.GetProperty("items").EnumerateArray().ToList() : [];
         content["answers"] = Answers(items, found);
+        var question = items.Select(item => item.Text("id")).FirstOrDefault(id => id == DustChecklist.Enclosure && found is not null);
         var written = new
         {
             version = blank.GetProperty("version"),
@@ -40,7 +43,7 @@ internal sealed class SiteVisit(Person officer, string task, TimeProvider clock)
             content,
         };
         await officer.Put(record, written, ct);
-        if (found is not null)
+        if (found is { AwaitsResults: false })
         {
             var photo = new
             {
@@ -48,6 +51,7 @@ internal sealed class SiteVisit(Person officer, string task, TimeProvider clock)
                 subject = "现场",
                 proves = found.Facts,
                 takenAt = startedAt + (endedAt - startedAt) / 4,
+                itemId = question,
             };
             await officer.Post($"{record}/photos", photo, ct);
         }
@@ -58,9 +62,9 @@ internal sealed class SiteVisit(Person officer, string task, TimeProvider clock)
         await officer.Post($"{record}/recordings/notes", new { reason = "执法记录仪的录像保存在支队的采集站，没有上传。" }, ct);
     }
 
-    private static Dictionary<string, object> Content(JsonElement blank, Offence? found, DateTimeOffset from, DateTimeOffset to)
+    private static Dictionary<string, object?> Content(JsonElement blank, Offence? found, DateTimeOffset from, DateTimeOffset to)
     {
-        var content = blank.GetProperty("content").EnumerateObject().ToDictionary(field => field.Name, object (field) => field.Value);
+        var content = blank.GetProperty("content").EnumerateObject().ToDictionary(field => field.Name, object? (field) => field.Value);
         content["partyForm"] = "legalPerson";
         content["siteContact"] = Contact;
         content["siteContactDuty"] = "环保负责人";
@@ -69,23 +73,12 @@ internal sealed class SiteVisit(Person officer, string task, TimeProvider clock)
         content["production"] = "检查时正常生产。";
         content["permits"] = "环评批复和排污许可证齐全。";
         content["treatment"] = found?.Seen ?? "逐一查看了产污工段和治理设施。";
-        content["sampling"] = found is { Sampled: true } ? "在废水总排口采样一瓶，当场加封。" : "未采样。";
+        content["sampling"] = found?.Sampled is null ? "未采样。" : "在废水总排口采样一瓶，当场加封。";
         content["found"] = found is not null;
         content["violation"] = found?.Facts ?? "未发现违法行为";
         content["measures"] = found is null ? "" : "责令改正。";
-        if (found is { Sampled: true })
-        {
-            var code = blank.Text("id")[^6..].ToUpperInvariant();
-            var sample = new
-            {
-                bottle = $"YS{code}",
-                seal = $"FT{code}",
-                point = "废水总排口",
-                factors = "化学需氧量、氨氮",
-                at = from,
-            };
-            content["samples"] = new[] { sample };
-        }
+        if (found is { AwaitsResults: true })
+            (content["found"], content["awaitsResults"], content["violation"], content["measures"]) = (null, true, "已采样送检，是否超标待监测结果确定。", "");
         if (found?.Excuse is { } excuse)
         {
             var interview = new
@@ -108,13 +101,41 @@ internal sealed class SiteVisit(Person officer, string task, TimeProvider clock)
         return content;
     }
 
-    // What was found stands in the record's own words, so the questions about its cause are not answered with yes.
+    private async Task<object> Sample(string recordId, string factors, DateTimeOffset at, CancellationToken ct)
+    {
+        var source = await officer.Get($"api/sources/{(await officer.Get(task, ct)).Text("enterpriseId")}", ct);
+        var code = recordId[^6..].ToUpperInvariant();
+        return new
+        {
+            bottle = $"YS{code}",
+            seal = $"FT{code}",
+            point = "DW001 废水总排口",
+            factors,
+            at,
+            details = new
+            {
+                outletId = source.GetProperty("outlets")[0].Text("id"),
+                method = "grab",
+                methodName = "废水：现场即时采样",
+                count = 1,
+                container = "玻璃瓶",
+                preservative = "加酸，冷藏",
+                appearance = "微黄，略浑浊",
+                flow = "50 m³/h",
+                attendance = "party",
+                attended = $"{Contact}（环保负责人）",
+            },
+        };
+    }
+
+    // A "no" to a shipped question asks further ones, so there the finding stands only in the record's own words.
     private static List<object> Answers(List<JsonElement> items, Offence? found) =>
         [
             .. from item in items
-            let concerned = item.GetProperty("violationCodes").EnumerateArray().Any(code => code.GetString() == found?.Cause)
+            let concerned = found is { AwaitsResults: false } && item.GetProperty("violationCodes").EnumerateArray().Any(code => code.GetString() == found.Cause)
             let answer = item.Text("answerType") switch
             {
+                "yes_no_na" when concerned && item.Text("id") == DustChecklist.Enclosure => "no",
                 "yes_no_na" => concerned ? "na" : "yes",
                 "number" => "1",
                 "day" => "2030-12-31",
@@ -126,7 +147,12 @@ internal sealed class SiteVisit(Person officer, string task, TimeProvider clock)
             {
                 itemId = item.Text("id"),
                 answer,
-                note = answer == "na" ? "见违法情况" : "",
+                note = answer switch
+                {
+                    "no" => found!.Facts,
+                    "na" => "见违法情况",
+                    _ => "",
+                },
             },
         ];
 

@@ -134,7 +134,7 @@ internal sealed class StationStaff(Func<string, CancellationToken, Task<Person>>
             );
         for (var kind = 1; kind <= station.Instruments; kind++)
         {
-            var (kindCode, until) = ($"L{kind:D2}", today.AddDays(station.Area < 1000 && kind == 2 ? -20 : 100 + 20 * kind));
+            var (kindCode, until) = ($"L{kind:D2}", today.AddDays(100 + 20 * kind));
             var number = $"JC{station.Division[4..]}-{kindCode}";
             var device = await Open(
                 engineer,

@@ -1,6 +1,6 @@
 namespace Qingjian.Simulator.People;
 
-/// <summary>The equipment of the demo city: some of it lent, one piece in repair, one calibration lapsed and one about to. Models, prices and texts are
+/// <summary>The equipment of the demo city: some of it lent, one piece in repair, and one calibration about to lapse. Models, prices and texts are
 /// invented.</summary>
 internal sealed class Storeroom(Func<string, CancellationToken, Task<Person>> signIn, TimeProvider clock)
 {
@@ -115,14 +115,7 @@ internal sealed class Storeroom(Func<string, CancellationToken, Task<Person>> si
         var path = $"api/equipment/{made.Text("id")}";
         if (stock.Parameters is null)
             return path;
-        var until = Today.AddDays(
-            number switch
-            {
-                "SL-B15-02" => -12,
-                "SL-B14-01" => 18,
-                _ => 120 + (at * 30),
-            }
-        );
+        var until = Today.AddDays(number == "SL-B14-01" ? 28 : 120 + (at * 30));
         var certificate = $"演计〔{until.Year - 1}〕{stock.Kind[1..]}{at + 1:D2}号";
         await keeper.Post(
             $"{path}/calibrate",

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Globalization;
 using System.Net;
 using System.Text.Json;
+using Qingjian.Simulator.Plants;
 
 namespace Qingjian.Simulator.People;
 
@@ -28,7 +29,7 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Dns
     public Action<int>? Report { get; init; }
 
     /// <summary>Plays the matters of the last weeks where the server begins that early, and leaves it at the real time.</summary>
-    public async Task PlayPast(DemoLink server, CancellationToken ct)
+    public async Task PlayPast(DemoLink server, IReadOnlyList<Plant> plants, CancellationToken ct)
     {
         var began = clock.GetTimestamp();
         server.MoveTo(DateTimeOffset.MinValue);
@@ -55,7 +56,11 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Dns
                 Report?.Invoke((int)(PercentOfPast * (1 - server.Behind / (whole ??= server.Behind))));
             });
             var (field, desk, back) = (new FieldOffice(As, server), new FrontDesk(As, server), new BackOffice(As, server));
-            await diary.Play([.. field.Matters(ct), desk.GridReport(ct), .. back.Matters(ct)], Today);
+            var orders = new PastOrders(As, plants, gateway, server);
+            Matter[] single = [new DustChecklist(As, server).Week(ct), new TrainingCentre(As, server).Term(ct)];
+            await diary.Play([.. field.Matters(ct), .. desk.Matters(ct), .. back.Matters(ct), .. orders.Matters(ct), .. single], Today);
+            server.MoveTo(clock.GetUtcNow().AddSeconds(-10));
+            await orders.Send(days: 2, ct);
             return true;
         }
     }
@@ -97,6 +102,7 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Dns
     // An officer is at one place at a time, so these visits follow one another.
     private Chore[] Enforcement() =>
         [
+            new("TodaysVisit", new FieldOffice(As, clock).PlanToday, () => Today),
             new("FieldOffice", new FieldOffice(As, clock).Enforce),
             new("FrontDesk", new FrontDesk(As, clock).Work),
             new("BackOffice", new BackOffice(As, clock).Work),
@@ -122,7 +128,7 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Dns
         [
             new("MonitoringStation", new MonitoringStation(As, clock).Measure, () => clock.GetUtcNow()),
             new("PersonnelOffice", ct => new PersonnelOffice(As, DateOnly.FromDateTime(Day)).KeepFiles(ct), () => Day),
-            new("TrainingCentre", new TrainingCentre(As, clock).Teach),
+            new("TrainingCentre", ct => Diary.AtOnce(new TrainingCentre(As, clock).Term(ct).Steps)),
             new("Storeroom", new Storeroom(As, clock).Fill),
             new("ForecastRoom", ct => new ForecastRoom(As, Today).Work(ct), () => Day),
             new("StationStaff", ct => new StationStaff(As, Today).Work(ct), () => Day),

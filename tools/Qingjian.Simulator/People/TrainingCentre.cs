@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Text.Json;
 
 namespace Qingjian.Simulator.People;
@@ -42,19 +43,17 @@ internal sealed class TrainingCentre(Func<string, CancellationToken, Task<Person
     ];
 
     /// <summary>Does nothing in an installation that has its first course already.</summary>
-    public async Task Teach(CancellationToken ct)
+    public Matter Term(CancellationToken ct) => new("TrainingCentre", 1, Teach(ct));
+
+    private async IAsyncEnumerable<Pause> Teach([EnumeratorCancellation] CancellationToken ct)
     {
         var centre = await signIn("zhidui", ct);
         if ((await centre.Get($"api/courses?q={Uri.EscapeDataString(Basics)}", ct)).GetProperty("total").GetInt32() > 0)
-            return;
+            yield break;
         var people = new Dictionary<string, Person>();
         foreach (var name in Pupils.Append("zhifa1"))
             people[name] = await signIn(name, ct);
-        await Term(centre, people, ct);
-    }
-
-    private async Task Term(Person centre, Dictionary<string, Person> people, CancellationToken ct)
-    {
+        yield return new(Minutes: 30);
         var now = clock.GetUtcNow();
         var basics = Id(
             await centre.Post(
@@ -120,7 +119,7 @@ internal sealed class TrainingCentre(Func<string, CancellationToken, Task<Person
         await Order("shanyang", camera, 3);
         var coming = await Plan(
             camera,
-            new DateTimeOffset(now.UtcDateTime.Date.AddDays(7).AddHours(1), TimeSpan.Zero),
+            new DateTimeOffset(now.UtcDateTime.Date.AddDays(14).AddHours(1), TimeSpan.Zero),
             [await Order("shangzhou", camera, 4), await Order("luonan", camera, 3)]
         );
         await Take(people["shangzhou"], coming, "enrol", ct);
@@ -170,14 +169,19 @@ internal sealed class TrainingCentre(Func<string, CancellationToken, Task<Person
             opensAt = now,
             closesAt = now.AddDays(30),
         };
-        await Examine(rule, 0);
-        var exam = await Examine(rule with { sessionId = held.Split('/')[^1], title = $"{Basics}结业考试", passScore = 70 }, 3);
+        await foreach (var pause in Examine(await centre.Add("api/exams", rule, ct), 0))
+            yield return pause;
+        yield return new(Minutes: 300);
+        rule = rule with { sessionId = held.Split('/')[^1], title = $"{Basics}结业考试", passScore = 70, opensAt = clock.GetUtcNow() };
+        var exam = await centre.Add("api/exams", rule, ct);
+        await foreach (var pause in Examine(exam, 3))
+            yield return pause;
         await centre.Post(
             $"{exam}/make-up",
             new
             {
                 version = await Version(centre, exam, ct),
-                rule.opensAt,
+                opensAt = clock.GetUtcNow(),
                 rule.closesAt,
             },
             ct
@@ -220,20 +224,21 @@ internal sealed class TrainingCentre(Func<string, CancellationToken, Task<Person
             return session;
         }
 
-        async Task<string> Examine(object set, int learnt)
+        async IAsyncEnumerable<Pause> Examine(string path, int learnt)
         {
-            var path = $"api/exams/{Id(await centre.Post("api/exams", set, ct))}";
+            List<string> sittings = [];
+            foreach (var name in Pupils)
+                sittings.Add($"api/sittings/{Id(await people[name].Post($"{path}/sit", new { }, ct))}");
+            yield return new(Minutes: 22);
             foreach (var (rank, name) in Pupils.Index())
-                await Sit(centre, people[name], path, Pupils.Length - rank + learnt, ct);
+                await Sit(centre, people[name], sittings[rank], Pupils.Length - rank + learnt, ct);
             await centre.Post($"{path}/close", new { version = 1, reason = "学员都已交卷" }, ct);
-            return path;
         }
     }
 
     // The abler somebody is, the more questions he knows; each has one of them that he mistakes all the same.
-    private static async Task Sit(Person centre, Person pupil, string exam, int ability, CancellationToken ct)
+    private static async Task Sit(Person centre, Person pupil, string sitting, int ability, CancellationToken ct)
     {
-        var sitting = $"api/sittings/{Id(await pupil.Post($"{exam}/sit", new { }, ct))}";
         foreach (var (place, question) in (await pupil.Get($"{sitting}/paper", ct)).GetProperty("questions").EnumerateArray().Index())
         {
             var at = Array.FindIndex(Bank, each => each.Stem == question.GetProperty("stem").GetString());

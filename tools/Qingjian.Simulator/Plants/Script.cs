@@ -5,12 +5,15 @@ namespace Qingjian.Simulator.Plants;
 /// <summary>What goes wrong, where and when. Written by logger and day alone, so that history does not change when the simulator is started again.</summary>
 internal static class Script
 {
+    // The firm of the guided tour has no other matter than its complaint, so its data give no cause for one.
+    private const int Toured = 61;
+
     /// <summary>How often a factor is multiplied at a moment; 1 when nothing is wrong.</summary>
     public static double Excess(Plant plant, int place, Substance factor, DateTime local)
     {
         if (place == 16 && factor.Code == "w21003" && Plumes.Spills(local))
             return 4;
-        if (factor.Code != Worst(plant))
+        if (factor.Code != Worst(plant) || place == Toured)
             return 1;
         // Two plants are in trouble every day, so that there is always something to see.
         if (place is 4 or 9 && local.Hour is 1 or 2 or 3 or 7 or 8 or 13 or 14 or 19 or 20)

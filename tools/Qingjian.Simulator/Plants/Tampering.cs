@@ -6,7 +6,7 @@ internal static class Tampering
     private const int Diluted = 56,
         Clipped = 57,
         Leaping = 58,
-        Copying = 61,
+        Copying = 60,
         Maintained = 63;
 
     // MN of the neighbour whose curve is sent.

@@ -109,10 +109,13 @@ function createCard(one: Schemas['DemoAccountsView']) {
   return button
 }
 
+const mainAccounts = ['zhidui', 'zhifa1', 'fagui', 'juzhang', 'jianguan', 'qiye1']
+
 function offerDemo(accounts: Schemas['DemoAccountsView'][]) {
   const start = findElement<HTMLButtonElement>('#start')
   const guide = accounts.find(one => one.name === 'zhidui')
-  findElement('.cards').append(...accounts.map(createCard))
+  findElement('.cards').append(...mainAccounts.flatMap(name => accounts.filter(one => one.name === name)).map(createCard))
+  findElement('details .cards').append(...accounts.filter(one => !mainAccounts.includes(one.name)).map(createCard))
   findElement('#demo').hidden = false
   start.hidden = !guide
   start.onclick = () => {

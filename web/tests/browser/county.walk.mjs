@@ -140,7 +140,7 @@ async function crossCheck() {
   await press(page, '导入 4 行')
   await page.locator('.check h2', { hasText: '已导入 4 行' }).waitFor()
   await visit(page, '/cross-checks')
-  await page.getByRole('heading', { name: '3车336-064-17移出27.48吨，接受单位记载收到14.58吨' }).waitFor({ timeout: 90_000 })
+  await page.getByRole('heading', { name: '危险废物（336-064-17）3车次，共移出27.48吨，接受单位记载收到14.58吨' }).waitFor({ timeout: 90_000 })
   await picture(page, 'county/42-hit')
   await press(page, '比对规则 ›')
   await fill(page, '相差比例（%）', '46')

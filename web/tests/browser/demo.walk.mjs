@@ -93,6 +93,9 @@ const totals = (names, query = '') => as('zhidui', page => Promise.all(names.map
 async function startHere() {
   const { page, context, take } = await openWindow({ origin })
   await page.goto(origin)
+  await expect(page.locator('.cards button:visible')).toHaveCount(6)
+  await page.getByText('其他岗位').click()
+  await expect(page.getByRole('button', { name: 'xitong' })).toBeVisible()
   await page.getByRole('button', { name: '从这里开始' }).click()
   await page.waitForURL('**/complaints/*')
   await expect(page.getByRole('region', { name: '演示导览' })).toContainText('第 1 步')
@@ -102,7 +105,10 @@ async function startHere() {
   await page.goto(origin)
   await page.getByRole('link', { name: '手机端' }).click()
   await page.getByRole('button', { name: '演示：以执法人员' }).click()
-  await page.getByText('给手机里的资料上锁').waitFor()
+  await page.getByRole('button', { name: '演示：跳过设置' }).click()
+  await page.getByRole('heading', { name: /今天 \d 件/ }).waitFor()
+  await page.reload()
+  await page.getByRole('heading', { name: /今天 \d 件/ }).waitFor()
   await context.close()
   return take().filter(fault => !fault.startsWith('401 '))
 }
@@ -126,6 +132,25 @@ async function touredCase(page) {
   return (await ask(page, '/api/episodes')).items.filter(episode => !episode.forecastSaid.startsWith('达到')).map(episode => episode.forecastSaid)
 }
 
+async function overdueHousekeeping(page) {
+  const { items } = await ask(page, '/api/inbox?size=200')
+  return items.filter(item => item.dueAt && Date.parse(item.dueAt) < Date.now() && !item.path.startsWith('/tasks/')).map(item => item.title)
+}
+
+async function believableTimes(page) {
+  const first = async list => (await ask(page, `/api/${list}`)).items[0]
+  const minutes = (from, to) => (Date.parse(to) - Date.parse(from)) / 60_000
+  const drill = await first('emergencies')
+  expect(minutes(drill.reportedAt, drill.steps.find(step => step.name === '到达现场').doneAt)).toBeGreaterThan(60)
+  const publication = await first('publications?q=商州平湖矿业')
+  const { steps } = await ask(page, `/api/cases/${publication.caseId}`)
+  expect(minutes(publication.publishedAt, steps.find(step => step.kind === 'case.published').at)).toBeLessThan(1)
+  const { items } = await ask(page, '/api/orders?state=accepted&trigger=hour_exceeded')
+  expect(items.filter(order => minutes(order.issuedAt, new Date().toISOString()) > 7 * 24 * 60).length).toBeGreaterThan(5)
+  expect((await ask(page, '/api/cases?q=商南秦川药业&state=investigating')).items.filter(row => row.title.includes('超'))).not.toEqual([])
+  return []
+}
+
 test.afterAll(async () => {
   await stop()
   if (folder) rmSync(folder, { recursive: true })
@@ -139,6 +164,8 @@ inOrder([
   }],
   ['the sign-in page leads to the tour and to the phone', startHere],
   ['the toured case took weeks, and credit and warnings have their grounds', () => as('zhidui', touredCase)],
+  ['no housekeeping is overdue', () => as('zhidui', overdueHousekeeping)],
+  ['a drill takes time, a decision is published once, and past exceedances have orders', () => as('zhidui', believableTimes)],
   ['the small desks have work', async () => (await totals(smallLists)).filter(total => total.endsWith(' 0'))],
   ['its past spreads over the months', () => as('zhidui', thinMonths)],
   ['the firm of the guided tour has one matter', async () => {

@@ -4,7 +4,7 @@ import { inChatProgram, onHomeScreen } from '../link/install'
 import { useBusy } from '../ui/feedback'
 import NewLock from './NewLock.vue'
 import SignIn from './SignIn.vue'
-import { barred, barredWords, phone, stage, unlock, vault } from './vault'
+import { barred, barredWords, phone, session, setUpForDemo, stage, unlock, vault } from './vault'
 
 /** The screen shown before the app: the first time, signing in and choosing a lock; afterwards, unlocking. */
 const pin = ref('')
@@ -25,6 +25,7 @@ const { busy, run } = useBusy()
     <template v-else-if="stage === 'set-up'">
       <h2>给手机里的资料上锁</h2>
       <p>任务、笔录和照片都加密存放。没有信号时，靠它解锁。</p>
+      <button v-if="session?.demo" type="button" class="button filled" :disabled="busy" @click="run(setUpForDemo)">演示：跳过设置，直接进入</button>
       <NewLock />
     </template>
     <template v-else-if="lockedOut || (barred && !busy)">

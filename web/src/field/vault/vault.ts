@@ -38,8 +38,11 @@ export async function followOwner(personId: string) {
   await store.plain.put(phone.value = { ...oldPhone, personId, personName: name, enrolledAs: oldPhone.enrolledAs ?? oldPhone.personId }, 'phone')
 }
 
-interface Vault { id: string, lock: Lock, key: Bytes, /** The key wrapped for the house; earlier editions made none. */ forHouse?: string }
+interface Vault { id: string, lock: Lock, key: Bytes, /** The key wrapped for the house; earlier editions made none. */ forHouse?: string, isDemo?: boolean }
 export const vault = shallowRef<Vault>()
+/** The PIN of a vault that opens by itself. It protects nothing, so only a demo city, whose password is public too, offers it. */
+const demoPin = 'demo'
+export const setUpForDemo = () => setUp(demoPin)
 let unlockedKey: CryptoKey | undefined
 
 // The phone itself limits passkey attempts. A vault that the server cannot open is never barred, because its unsent data would be lost.
@@ -60,6 +63,7 @@ export async function wake() {
   if (!isSecureContext) { stage.value = 'unfit'; return }
   [phone.value, vault.value] = await store.plain.bulkGet(['phone', 'vault']) as [Phone?, Vault?]
   await recallTries()
+  if (vault.value?.isDemo && !unlockedKey) return unlock(demoPin)
   if (vault.value) { stage.value = unlockedKey ? 'open' : 'locked'; return }
   try {
     session.value = await get('/api/session')
@@ -134,7 +138,7 @@ export async function setUp(pin?: string) {
   const salt = random(32)
   const lock: Lock = pin ? { way: 'pin', salt } : { way: 'passkey', salt, credential: await newPasskey(phone.value!.personName) }
   const [id, secret] = [newId(), random(32)]
-  const created = { id, lock, key: await seal(await deriveKey(lock, pin), secret, id), forHouse: await forHouse(secret) }
+  const created = { id, lock, key: await seal(await deriveKey(lock, pin), secret, id), forHouse: await forHouse(secret), isDemo: pin === demoPin }
   await store.transaction('rw', store.plain, store.shelf, async () => {
     await strand(vault.value?.forHouse)
     await store.plain.put(created, 'vault')

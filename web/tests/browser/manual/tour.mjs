@@ -10,9 +10,11 @@ const expect = expectBriefly.configure({ timeout: patience })
 const firm = '商州平湖矿业'
 const stops = [
   ...['complaints', 'tasks', 'inspections', 'cases', 'papers', 'publication'].map(list => [`${list}/`, firm]),
+  ['samples/', /挥发酚.*超/],
   // It opens on air or on water, whichever exceeds at this hour.
   ['readings/latest', /洛南嘉禾热电|柞水白露药业/],
-  ['cross-checks', '数据碰撞'],
+  ['orders/', '小时均值超标'],
+  ['cross-checks', '3车次，共移出'],
 ]
 
 // A page may add what it has opened to its address at once, so only the path counts.
@@ -37,6 +39,7 @@ export async function takeTour(page, size) {
     await settled(page)
     await expectText(page, text)
     if (address === 'tasks/') await expect(within.getByRole('img')).toBeVisible()
+    if (address === 'inspections/') await expectText(page, '破碎、筛分工段是否密闭')
     await picture(page, `tour-${size.width}-${at + 1}`)
     screenshots.push(await page.screenshot())
     if (address !== 'publication/') continue
@@ -49,7 +52,7 @@ export async function takeTour(page, size) {
   await page.reload()
   await expect(within).toContainText(`第 ${stops.length} 步，共 ${stops.length} 步`)
   await press(page, '上一步', { within })
-  await arrive(page, 'readings/latest')
+  await arrive(page, 'orders/')
   await press(page, '退出导览', { within })
   await page.reload()
   await settled(page)

@@ -29,8 +29,9 @@ const shadeOf = (value: number) => {
 const shades = computed(() => Object.fromEntries((load.data.value?.rows ?? []).map(row => [row.id, shadeOf(row.over.value ?? 0)])))
 const nameOf = (name: string) => plainText(load.data.value?.part === 'division' ? shortRegion(name) : shortName(name))
 const changeOf = (now: number, before: number | null) =>
-  (before === null ? '无' : now === before ? '持平' : `${now > before ? '↑' : '↓'}${Math.abs(now - before)}`)
-const percentText = (value: number | null, digits = 1) => (value === null ? '无' : `${numberText(value, digits)}%`)
+  (before === null ? '—' : now === before ? '持平' : `${now > before ? '↑' : '↓'}${Math.abs(now - before)}`)
+const percentText = (value: number | null, digits = 1) => (value === null ? '—' : `${numberText(value, digits)}%`)
+const hasValues = (column: 'before' | 'onTime') => rows.value.some(row => row[column] !== null)
 </script>
 
 <template>
@@ -40,7 +41,10 @@ const percentText = (value: number | null, digits = 1) => (value === null ? '无
         <AreaShades v-if="data.region" :region="data.region" :shades="shades" class="map" @pick="code => divisions.choose(code)" />
         <table>
           <thead>
-            <tr><th /><th scope="col" colspan="2">超限小时</th><th scope="col">增减</th><th scope="col">传输率</th><th scope="col">按时反馈</th></tr>
+            <tr>
+              <th /><th scope="col" colspan="2">超限小时</th><th v-if="hasValues('before')" scope="col">增减</th>
+              <th scope="col">传输率</th><th v-if="hasValues('onTime')" scope="col">按时反馈</th>
+            </tr>
           </thead>
           <tbody>
             <tr v-for="row in rows" :key="row.id">
@@ -50,10 +54,11 @@ const percentText = (value: number | null, digits = 1) => (value === null ? '无
               </th>
               <td class="bar"><i :style="{ width: `${(row.over.value ?? 0) / maxHours * 100}%`, background: shades[row.id] }" /></td>
               <td><RouterLink :to="row.over.path" :title="row.over.definition">{{ row.over.value }}</RouterLink></td>
-              <td class="quiet" :title="row.before === null ? '前 30 天的数据不全，不作比较' : `前 30 天 ${row.before}`">{{ changeOf(row.over.value ?? 0, row.before) }}</td>
+              <td v-if="hasValues('before')" class="quiet"
+                :title="row.before === null ? '前 30 天的数据不全，不作比较' : `前 30 天 ${row.before}`">{{ changeOf(row.over.value ?? 0, row.before) }}</td>
               <td><RouterLink :to="row.rates"
                 :class="{ low: row.transmission !== null && row.transmission < 97 }">{{ percentText(row.transmission) }}</RouterLink></td>
-              <td><RouterLink :to="row.needed.path" :title="`${row.needed.definition}：${row.needed.value} 件`"
+              <td v-if="hasValues('onTime')"><RouterLink :to="row.needed.path" :title="`${row.needed.definition}：${row.needed.value} 件`"
                 :class="{ low: row.onTime !== null && row.onTime < 90 }">
                 {{ percentText(row.onTime, 0) }}
               </RouterLink></td>

@@ -19,6 +19,7 @@ useLive(['orders', 'clues', 'cases'], () => void load.reload(), 5_000)
 
 const maxCount = computed(() => Math.max(1, ...(load.data.value ?? []).map(stage => stage.reached.value ?? 0)))
 const heightOf = (stage: Stage) => Math.max(4, (stage.reached.value ?? 0) / maxCount.value * 100)
+const daysText = (days: number) => days < 1 ? '不足 1 天' : `${numberText(days, 1)} 天`
 /** Says whether a stage is slower or faster than in the previous 90 days, if the difference is noticeable. */
 function trendOf({ days, daysBefore }: Stage) {
   if (days === null || daysBefore === null) return undefined
@@ -38,7 +39,7 @@ function trendOf({ days, daysBefore }: Stage) {
           <div class="flow">
             <i class="bar" :style="{ height: `${heightOf(stage)}%` }" />
             <span v-if="data[at + 1]?.days !== null && data[at + 1]" class="days" title="到下一步通常用的天数"
-              :class="{ slow: trendOf(data[at + 1]!)?.slow }">{{ data[at + 1]!.days! < 0.1 ? '当天' : `${numberText(data[at + 1]!.days!, 1)} 天` }}</span>
+              :class="{ slow: trendOf(data[at + 1]!)?.slow }"><small>通常间隔</small>{{ daysText(data[at + 1]!.days!) }}</span>
           </div>
           <div class="waits">
             <span class="now">
@@ -64,7 +65,8 @@ b { font-size: 24px; line-height: 1.15; font-variant-numeric: tabular-nums; }
 .flow { position: relative; display: flex; flex: 1; align-items: flex-end; min-height: 30px; margin-top: 2px; }
 .bar { flex: 0 0 52%; background: #609a8a; }
 li:last-child .bar { flex: 1; }
-.days { position: absolute; top: calc(50% - 10px); right: 0; width: 48%; font-weight: 600; text-align: center; }
+.days { position: absolute; bottom: 0; right: 0; width: 48%; font-size: 13px; font-weight: 600; line-height: 16px; text-align: center; }
+.days small { display: block; font-size: 12px; font-weight: 400; }
 .waits { display: flex; gap: 4px; min-height: 36px; padding-top: 3px; color: var(--ink-2); font-size: 12px; line-height: 17px; }
 .waits > span { flex: 1; white-space: nowrap; }
 .waits > span:last-child:not(.now) { text-align: center; }

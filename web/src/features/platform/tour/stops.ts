@@ -3,6 +3,8 @@ import phoneScreens from '../../../../../docs/images/field-app.png'
 
 /** The demo's simulator takes a complaint about this enterprise all the way to the closed case. */
 export const firm = '商州平湖矿业'
+/** The simulator takes a sample at this enterprise, whose result leads to a case. */
+const sampledFirm = '商南秦川药业'
 
 export interface Stop {
   title: string
@@ -15,11 +17,13 @@ export interface Stop {
 }
 
 const decisionCode = 'DOC25'
+const firstOf = (list: string, { items }: { items: { id: string }[] }) => items[0] ? `${list}/${items[0].id}` : list
 
-/** The tour's stops: the pages of that complaint in order, then those of the bureau's own detection. Empty until the decision is published. */
+/** The tour's stops: the pages of that complaint in order, then a sample and the bureau's own detection. Empty until the decision is published. */
 export async function findStops(readsPublicity: boolean): Promise<Stop[]> {
-  const [complaints, decisions, hits] = await Promise.all([
+  const [complaints, decisions, hits, samples, orders] = await Promise.all([
     get('/api/complaints', { q: firm }), get('/api/public/decisions', { q: firm }), get('/api/cross-hits', { q: 'X14' }),
+    get('/api/samples', { q: sampledFirm }), get('/api/orders', { trigger: 'hour_exceeded', size: 1 }),
   ])
   // Opens a hit on hazardous waste manifests, because those need the least explanation.
   const crossCheck = `/cross-checks${hits.items[0] ? `?hit=${hits.items[0].id}` : ''}`
@@ -43,7 +47,7 @@ export async function findStops(readsPublicity: boolean): Promise<Stop[]> {
         outside: { href: '/field/', word: '打开手机端' },
         picture: { src: phoneScreens, alt: '手机上的现场发现、检查清单、示意图、责令改正和送达' },
       },
-      { title: '封存笔录', path: `/inspections/${record.id}`, text: '执法人员记下现场的情况，和当事人一起签名。笔录封存以后不能修改，立案时自动成为证据。' },
+      { title: '封存笔录', path: `/inspections/${record.id}`, text: '执法人员按清单逐项检查，记录现场情况，与当事人一起签名。笔录封存以后不能修改，立案时自动成为证据。' },
       { title: '立案办理', path: `/cases/${clue.caseId}`, text: '案件经过调查、审查和告知，等陈述申辩期满才作决定，缴款以后结案。缺了法定步骤就办不下去。' },
       {
         title: '作出决定',
@@ -52,8 +56,14 @@ export async function findStops(readsPublicity: boolean): Promise<Stop[]> {
         outside: readsPublicity ? undefined : outside,
       },
       ...readsPublicity ? [publication] : [],
-      { title: '在线监控', path: '/readings/latest', text: '不等举报也能发现问题。各排放口的数采仪实时上报，系统对照限值判定，超标的自动向企业发出督办。' },
-      { title: '数据碰撞', path: crossCheck, text: '把其他部门和系统的表格放在一起比对，对不上的列在这里，经人核实后转为线索。' },
+      {
+        title: '从采样到立案',
+        path: firstOf('/samples', samples),
+        text: '多数企业没有在线监控，超标案件从采样开始。监测结果只需登记一次，系统对照该排放口的限值判定，生成告知书，立案时自动带入。',
+      },
+      { title: '在线监控', path: '/readings/latest', text: '重点排污单位的数采仪实时上报数据。系统逐项对照限值，需要关注的排放口排在最前。' },
+      { title: '超标督办', path: firstOf('/orders', orders), text: '判定超标后，系统自动向企业发出督办单。企业限期反馈，监管人员核查，超标属实则转为线索。' },
+      { title: '数据碰撞', path: crossCheck, text: '把其他部门和系统的表格放在一起比对，不一致的记录列在这里，经人核实后转为线索。' },
     ]
   }
   return []
