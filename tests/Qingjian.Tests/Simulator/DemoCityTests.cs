@@ -93,13 +93,13 @@ public sealed class DemoCityTests
         List<(string Kind, double Oxygen, double Flow)> stacks = [];
         foreach (var outlet in city.RootElement.GetProperty("enterprises").EnumerateArray().SelectMany(firm => firm.GetProperty("outlets").EnumerateArray()))
         {
-            var factors = outlet.GetProperty("factors").EnumerateArray().ToDictionary(factor => factor.Text("code"));
+            var factors = outlet.GetProperty("factors").EnumerateArray().ToDictionary(factor => factor.GetProperty("code").GetString()!);
             var flow = LevelOf(factors.ContainsKey("a00000") ? "a00000" : "w00000");
             foreach (var (code, factor) in factors)
                 if (factor.TryGetProperty("yearlyTonnes", out var permitted))
                     (LevelOf(code) * flow * 86_400 * 365 / 1e9 / permitted.GetDouble()).ShouldBeInRange(0.5, 1.3);
             if (factors.ContainsKey("a19001"))
-                stacks.Add((outlet.GetProperty("standard").Text("category"), LevelOf("a19001"), flow));
+                stacks.Add((outlet.GetProperty("standard").GetProperty("category").GetString()!, LevelOf("a19001"), flow));
 
             double LevelOf(string code) => factors[code].GetProperty("level").GetDouble();
         }
@@ -112,8 +112,12 @@ public sealed class DemoCityTests
     public void The_firm_of_the_guided_tour_neither_tampers_nor_exceeds_on_any_day()
     {
         using var city = JsonDocument.Parse(File.ReadAllBytes(City));
-        var firm = city.RootElement.GetProperty("enterprises").EnumerateArray().Single(each => each.Says("name", FieldOffice.Toured));
-        var (place, plant) = CityPlants.Read(City).Index().Single(each => each.Item.Mn == firm.GetProperty("outlets")[0].GetProperty("monitor").Text("mn"));
+        var firm = city
+            .RootElement.GetProperty("enterprises")
+            .EnumerateArray()
+            .Single(each => each.GetProperty("name").GetString()!.Contains(FieldOffice.Toured, StringComparison.Ordinal));
+        var mn = firm.GetProperty("outlets")[0].GetProperty("monitor").GetProperty("mn").GetString();
+        var (place, plant) = CityPlants.Read(City).Index().Single(each => each.Item.Mn == mn);
         for (var hour = new DateTime(2027, 1, 1); hour.Year == 2027; hour = hour.AddHours(1))
             foreach (var factor in plant.Factors)
             {

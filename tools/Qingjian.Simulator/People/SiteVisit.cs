@@ -132,7 +132,8 @@ internal sealed class SiteVisit(Person officer, string task, TimeProvider clock)
     private static List<object> Answers(List<JsonElement> items, Offence? found) =>
         [
             .. from item in items
-            let concerned = found is { AwaitsResults: false } && item.GetProperty("violationCodes").EnumerateArray().Any(code => code.GetString() == found.Cause)
+            let concerned = found is { AwaitsResults: false }
+                && item.GetProperty("violationCodes").EnumerateArray().Any(code => code.GetString() == found.Cause)
             let answer = item.Text("answerType") switch
             {
                 "yes_no_na" when concerned && item.Text("id") == DustChecklist.Enclosure => "no",
