@@ -24,7 +24,7 @@ internal sealed class DustChecklist(Func<string, CancellationToken, Task<Person>
     private async IAsyncEnumerable<Pause> Steps([EnumeratorCancellation] CancellationToken ct)
     {
         var (lead, leader) = (await signIn("zhidui", ct), await signIn("juzhang", ct));
-        var checklist = await lead.Add("api/checklists/drafts", new { }, ct);
+        var checklist = $"api/checklists/{(await lead.Post("api/checklists/drafts", new { }, ct)).Text("id")}";
         string[] industries = ["08"],
             none = [];
         var items = Questions.Select(each => new
