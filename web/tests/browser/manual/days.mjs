@@ -1,6 +1,6 @@
 // Follows the numbered steps of docs/zh/day-*.md by their own words, and submits nothing.
 //   打开 **甲 › 乙**     is clicked through the menu, and the bold words after it must be on that page;
-//   点开“状态”          opens a row in that state, and the bold words after it must be on the page of that thing;
+//   进入“状态”          opens a row in that state, and the bold words after it must be on the page of that thing;
 //   ![第 2 步：…](…)    is a picture of the page at the end of that step of its section.
 // Of a step that opens no page, or whose state has no row, the bold words are only looked for in the source of the program.
 import { readdirSync, readFileSync } from 'node:fs'
@@ -92,7 +92,7 @@ function expectInProgram(words) {
 
 async function takeStep(page, step) {
   if (!step.startsWith('打开 **')) return expectInProgram(boldIn(step))
-  const [onList, onThing = ''] = step.split('点开')
+  const [onList, onThing = ''] = step.split('进入')
   const [way, ...words] = boldIn(onList)
   await openByMenu(page, way.split(' › '))
   await expectText(page, ...words)

@@ -65,7 +65,7 @@ it('帮助 opens the text that is written for the reader', () => {
   expect(helpFor('enforcementOfficer', '/clues/:clue/spot-penalty')).toBe('/manual/cases#当场处罚')
   expect(helpFor('enterprise', '/orders/:id')).toBe('/manual/day-enterprise#反馈督办')
   expect(helpFor('enterpriseClerk', '/cards')).toBe('/manual/day-contractor')
-  expect(helpFor('gridWorker', '/clues/:id')).toBe('/manual/day-grid#看结果')
+  expect(helpFor('gridWorker', '/clues/:id')).toBe('/manual/day-grid#查看结果')
 })
 
 it('the address behind the code of a refusal leads to a page of the manual', async () => {

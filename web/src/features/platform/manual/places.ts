@@ -4,10 +4,10 @@ import type { Schemas } from '@/api/served'
 export type Places = Record<string, string>
 
 const commonPlaces: Places = {
-  'administration#自己的口令和动态码': '/me /password /factor /sign-in',
+  'administration#密码和动态码': '/me /password /factor /sign-in',
   'administration#消息提醒': '/messages',
   'administration#核验证据包': '/evidence/verify',
-  'workbench#待办事项': '/inbox',
+  'workbench#我的待办': '/inbox',
   'workbench#菜单常用和全部功能': '/no-right',
   'phone': '/phone',
   'recognition': '/files',
@@ -26,9 +26,9 @@ export const ofBureau: Places = {
   'source-files#手工监测': '/self-monitoring /manual-results',
   'source-files#第三方机构和移动源': '/third-parties /vehicles',
   'support#自行监测和公开': '/self-monitoring/units',
-  'sources#补全文书要用的信息': '/sources/incomplete',
+  'sources#补全文书所需的信息': '/sources/incomplete',
   'sources#导入排放口和数采仪': '/monitors',
-  'sources#处理没有判定的数据': '/unjudged',
+  'sources#处理未判定的数据': '/unjudged',
   'imports': '/sources/import',
   'imports#导入监测数据': '/readings/import',
   'past': '/past',
@@ -37,8 +37,8 @@ export const ofBureau: Places = {
   'permits#报告与实测': '/permit-gaps',
   'permits#是否应当持证': '/permit-missing',
 
-  'morning#每天怎么办': '/morning /data-questions',
-  'morning#误报预算': '/model-budget',
+  'morning#每日核实': '/morning /data-questions',
+  'morning#误报率控制': '/model-budget',
   'morning#模型盲区': '/model-blind-spots',
   'readings#最新数据和曲线': '/readings',
   'readings#排放量和物料衡算': '/amounts /flow-bases /ledgers /balances',
@@ -167,12 +167,12 @@ export const ofBureau: Places = {
   'equipment#登记和检定': '/equipment',
   'equipment#借出和归还': '/equipment/lending',
   'equipment#缺口和资料': '/equipment-gaps /equipment-library',
-  'phone#传不上去': '/phones',
+  'phone#无法上传时': '/phones',
 
-  'statistics#查一个数': '/analysis /datasets',
+  'statistics#查询统计数字': '/analysis /datasets',
   'statistics#总览看板和驾驶舱': '/overview /boards /board-issues /screen',
   'statistics#监控报告': '/reports',
-  'statistics#向区县要数': '/canvasses /canvass-replies',
+  'statistics#向区县收集数据': '/canvasses /canvass-replies',
   'statistics#效能评估和画像': '/evaluation /evaluations /improvements /indicators /portraits',
   'statistics#行政执法统计年报': '/yearly-reports',
   'statistics#填写上级的表格': '/upward-forms',
@@ -207,16 +207,16 @@ const enterprisePlaces: Places = {
   'day-enterprise#反馈督办': '/orders /reminders',
   'day-enterprise#签署报送': '/submissions /receipts',
   'day-enterprise#收到执法文书': '/my-cases /my-penalties',
-  'day-enterprise#其他要办的事': '/data-questions /material-requests /problems /control-orders /ledgers /self-monitoring /manual-results'
+  'day-enterprise#其他事项': '/data-questions /material-requests /problems /control-orders /ledgers /self-monitoring /manual-results'
     + ' /permits /disclosures /credit /sources /entries /help-requests /self-audits /lessons',
   'day-contractor#标记数据': '/marks',
   'day-contractor#登记校准和比对': '/quality-checks',
-  'day-contractor#数据没有传上来': '/links /gaps /backfill /rates /packets /outlets/:id/gaps',
+  'day-contractor#数据未上传时': '/links /gaps /backfill /rates /packets /outlets/:id/gaps',
   'readings#最新数据和曲线': '/readings',
   'readings#排放量和物料衡算': '/amounts /balances',
 }
 
-const gridWorkerPlaces: Places = { ...commonPlaces, 'day-grid#巡查和上报': '/grids /clues/new', 'day-grid#看结果': '/clues /tasks' }
+const gridWorkerPlaces: Places = { ...commonPlaces, 'day-grid#巡查和上报': '/grids /clues/new', 'day-grid#查看结果': '/clues /tasks' }
 
 /** For each role: the manual page about its own work, which help opens from the home page, and the map of help topics written for it. */
 export const readers: Record<Schemas['Role'], [own: string, places: Places]> = {
