@@ -32,18 +32,18 @@ async function demoCardFills() {
   return faults
 }
 
-async function tabsKeepTheirContents() {
+async function pagesKeepTheirContents() {
   const { page, context, take } = await openWindow()
   await signIn(page, 'jianguan')
   const faults = []
-  await visit(page, '/inbox')
-  await page.click('[role=tab]:has-text("已办")')
+  const search = page.locator('.filters .search input')
+  await visit(page, '/complaints')
+  await search.fill('噪声')
+  await page.waitForURL(/q=/)
   await page.click('.side-menu >> text=今日总览')
   await settled(page)
-  await page.click('.strip >> text=待办')
-  if (await page.getAttribute('[role=tab]:has-text("已办")', 'aria-selected') !== 'true') faults.push('the tab forgot what was chosen in it')
-  await page.click('[aria-label="关闭 我的待办"]')
-  if (await page.locator('.strip >> text=待办').count() !== 0) faults.push('the closed tab is still there')
+  await page.click('.side-menu >> text=信访举报')
+  if (await search.inputValue() !== '噪声') faults.push('the list forgot what was searched in it')
   await context.close()
   return [...faults, ...take()]
 }
@@ -188,7 +188,7 @@ walk('a page that is opened while the database is away says so, and comes by its
 walk('a wrong password is refused in words', wrongPassword)
 walk('who is refused the binding of his identity is not signed in', refusedBinding)
 walk('a demo card fills the form, and signing out ends it', demoCardFills)
-walk('tabs keep their contents until closed', tabsKeepTheirContents)
+walk('a list keeps its contents while another page is in front', pagesKeepTheirContents)
 walk('a function is found by its usual name, and stays a favourite', favouritesStay)
 walk('the lists that answer one question share a page, and only a file opens a window tab', listsShareAPage)
 walk('search by pinyin initials opens what was found', searchByInitials)
