@@ -12,7 +12,7 @@ internal static partial class AddPoints
     private const int SamePlaceMetres = 500;
 
     internal sealed record Request(
-        [FormField("按标签添加企业", Optional = true, Hint = "污染源 › 企业标签中的名称，或“重点排污单位”")] string? Label = null,
+        [FormField("按标签添加企业", Optional = true, Hint = "全部功能 › 企业标签中的名称，或“重点排污单位”")] string? Label = null,
         [FormField("粘贴点位", MaxLength = 200_000, Optional = true, Hint = "每行一个：名称、经度、纬度，可从表格复制；填写企业全称可关联其档案")]
             string? Places = null,
         [FormField("周边半径（米）", Optional = true, Hint = "同时添加已有点位周边该范围内的在产单位，例如考点周边500米的工地")] int? Around = null,

@@ -50,7 +50,7 @@ internal static class ProposeReward
         var fine = decision?.Fine;
         var table = law.On(BeijingTime.DayOf(complaint.ReceivedAt));
         if (!LawPlaces.AppliesIn(complaint.Division)(table.Path))
-            return Refusal.Of("reward-no-table", "举报当天本地没有施行中的奖励标准。请先到“系统管理 › 法规和规则 › 本地规则”导入举报奖励标准。");
+            return Refusal.Of("reward-no-table", "举报当天本地没有施行中的奖励标准。请先到“全部功能 › 法规和规则 › 本地规则”导入举报奖励标准。");
         if (table.Body.Grades.All(each => each.Grade != request.Grade))
             return Refusal.OfField("reward-no-grade", "grade", $"“{table.Title}”中没有该等级，请另选。");
         var (amount, working) = table.Body.CalculateAmount(request.Grade, fine);

@@ -116,7 +116,7 @@ internal sealed class Dictionaries(LawInForce law, IDivisions divisions, CallerC
             list.Name,
             list.Keeper,
             files.Count > 1 ? $"{files.Count} 份规则文件，各条的出处见说明" : $"{newest.Title}（{newest.Document}）；{newest.TrustInChinese()}",
-            list.Kind == "enforcement-matters" ? "在“系统管理 › 法规和规则 › 本地规则”用表格导入本单位的目录，经另一人核对后生效。"
+            list.Kind == "enforcement-matters" ? "在“全部功能 › 法规和规则 › 本地规则”用表格导入本单位的目录，经另一人核对后生效。"
                 : list.Keeper == CodeKeeper.Bureau ? changeAdvice
                 : $"随程序升级。国家调整而程序尚未升级时，{changeAdvice}",
             newest.Digest,

@@ -37,7 +37,7 @@ internal static class RunQuarter
         if (first > today)
             return Refusal.OfField("quarter-ahead", "quarter", "该季度尚未开始，没有可测算的数据。");
         if (book.CardsOn(end, LawPlaces.AppliesIn(db.Caller.DivisionCode)) is not { } rule)
-            return Refusal.Of("no-rule-on-day", $"{end:yyyy-MM-dd}本地没有施行中的黄红牌办法。如本地有该项制度，请到“系统管理 › 法规和规则 › 本地规则”导入。");
+            return Refusal.Of("no-rule-on-day", $"{end:yyyy-MM-dd}本地没有施行中的黄红牌办法。如本地有该项制度，请到“全部功能 › 法规和规则 › 本地规则”导入。");
         var earlierCards = await db.Set<Card>().Where(card => card.Year == request.Year && card.Quarter == request.Quarter).ToListAsync(ct);
         if (earlierCards.Any(card => card.State is CardState.Approved or CardState.Published or CardState.Released))
             return Refusal

@@ -110,7 +110,7 @@ internal sealed class DutiesCheck(ISourceRules rules, FactorWords words)
         if (known.Count == 0)
             faults.Add(
                 $"{field}.standardNo",
-                $"本系统尚无标准“{standard.StandardNo}”的限值。请核对标准号，或先到“系统管理 › 法规和规则 › 本地规则”导入该标准。"
+                $"本系统尚无标准“{standard.StandardNo}”的限值。请核对标准号，或先到“全部功能 › 法规和规则 › 本地规则”导入该标准。"
             );
         else if (known.SelectMany(s => s.Categories).FirstOrDefault(c => c.Name == standard.Category) is not { } category)
             faults.Add($"{field}.category", DescribeUnknownCategory(standard, known, medium));

@@ -23,7 +23,7 @@ const isLate = (one: Item) => one.state === 'running' && (one.milestones.find(st
   <h1 class="only-read">责任清单进展</h1>
   <LoadState :load="load">
     <template #default="{ data }">
-      <EmptyState v-if="!data.length" kind="empty" title="暂无责任清单" detail="在“专项工作 › 责任清单”中建立。" />
+      <EmptyState v-if="!data.length" kind="empty" title="暂无责任清单" detail="在“交办与专项 › 责任清单”中建立。" />
       <section v-for="[list, items] in groupItems(data, 'list')" :key="list" class="card">
         <h2>{{ plainText(list) }} <span class="hint">已完成 {{ items.filter(one => one.state === 'done').length }}/{{ items.length }}</span></h2>
         <p v-if="items.some(isLate)" class="fault">
