@@ -38,7 +38,7 @@ export async function pictureReadme(page) {
   const first = async (list, name) => (await ask(page, `/api/${list}?q=${name}`)).items[0]
   const verdict = await first('verdicts', '山阳同济水泥')
   const pages = [
-    ['overview', '/overview', '离限值最近的排放口'],
+    ['home', '/', '局内办理'],
     ['readings', `/readings?outlets=${verdict.outletId}`, '整段时间'],
     ['orders', '/orders', '有限公司'],
     ['case', `/cases/${(await first('cases', '洛南青岭食品')).id}`, '下一步'],
