@@ -148,8 +148,10 @@ export function single(item: Item, on?: string): Row {
   return { key: `${item.kind}${item.id}`, items: [item], lead: headOf(item), about, word, path: formPathOf(item), on }
 }
 
-export const plainSection = (title: string, items: readonly Item[], shows?: Shows, folded?: string): Section[] =>
-  (items.length ? [{ title, count: items.length, rows: items.map(item => (shows ? { ...single(item), about: aboutOf(item) } : single(item))), shows, folded }] : [])
+export function plainSection(title: string, items: readonly Item[], shows?: Shows, folded?: string): Section[] {
+  const rows = items.map(item => (shows ? { ...single(item), about: aboutOf(item) } : single(item)))
+  return rows.length ? [{ title, count: rows.length, rows, shows, folded }] : []
+}
 
 /** The work of a team: what is late, and then one section for each kind. */
 export function byKind(items: readonly Item[], now: number) {
