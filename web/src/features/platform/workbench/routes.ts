@@ -7,7 +7,7 @@ const steps = (path: string, permission: string, empty: string, parts: Record<st
 
 export default [
   { path: '/', component: () => import('./FirstPage.vue') },
-  { path: '/inbox', redirect: to => ({ path: '/', query: { box: 'todo', ...to.query } }) },
+  { path: '/inbox', redirect: to => ({ path: '/', query: { box: 'todo', ...to.query } }), meta: { title: '我的待办' } },
   steps('/rechecks', 'readCases', '责令改正以后等待复查的、整改以后等待验收的，都列在这里。', {
     复查: '等待复查', 销号: '已报整改，等待验收', 回头看: '回头看',
   }),
