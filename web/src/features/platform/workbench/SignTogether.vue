@@ -54,5 +54,8 @@ small { color: var(--ink-2); font-size: 12px; }
 form { display: grid; gap: var(--gap-2); padding: 12px 14px; border-top: 1px solid var(--line); background: var(--page); }
 label { display: grid; grid-template-columns: 44px minmax(0, 1fr); align-items: center; font-size: 13px; }
 .fault { color: var(--overdue-text); font-size: 13px; }
-@media (max-width: 1100px) { .ready { position: fixed; top: auto; right: 8px; bottom: 8px; z-index: 10; width: 340px; max-width: 94vw; } .ready ul { display: none; } }
+@media (max-width: 1100px) {
+  .ready { position: fixed; top: auto; right: 8px; bottom: 8px; z-index: 10; width: 340px; max-width: 94vw; }
+  .ready ul { display: none; }
+}
 </style>
