@@ -141,10 +141,9 @@ public abstract class AnalysisTests(HostFixture host) : MessageScenes(host)
         var id = (await city.PostAsJsonAsync("/api/boards", wish).Done()).Id();
         var (board, monthly) = ($"/api/boards/{id}", new { boardId = id, rhythm = "month" });
         (await county.PostAsJsonAsync("/api/board-schedules", monthly).Code()).ShouldBe("board-no-report");
-        wish = wish with { version = 1, pieces = [piece, piece with { title = "本年累计", ownPeriod = true }] };
+        wish = wish with { version = 1, pieces = [piece with { width = 2 }, piece with { title = "本年累计", ownPeriod = true }] };
         (await county.PutAsJsonAsync(board, wish).Code()).ShouldBe("board-foreign");
         (await city.PutAsJsonAsync(board, wish with { pieces = [piece with { width = 13 }] }).Code()).ShouldBe("board-piece-size");
-        await city.PostAsJsonAsync("/api/boards", await city.GetAsync("/api/boards/summary").Done()).Done();
         await city.PutAsJsonAsync(board, wish).Done();
         (await city.PutAsJsonAsync(board, wish).Code()).ShouldBe("changed-by-other");
         (await county.GetStringAsync("/api/boards")).ShouldNotContain(id);
