@@ -10,7 +10,7 @@ const expect = expectBriefly.configure({ timeout: patience })
 const firm = '商州平湖矿业'
 const stops = [
   ...['complaints', 'tasks', 'inspections', 'cases', 'papers', 'publication'].map(list => [`${list}/`, firm]),
-  ['samples/', /挥发酚.*超/],
+  ['samples/', /超标\s*1\.84\s*倍/],
   // It opens on air or on water, whichever exceeds at this hour.
   ['readings/latest', /洛南嘉禾热电|柞水白露药业/],
   ['orders/', '小时均值超标'],
