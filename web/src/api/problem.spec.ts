@@ -3,8 +3,8 @@ import { asProblem, Problem, toProblem } from './problem'
 
 describe('a problem', () => {
   it('keeps the server\'s words, code and field faults', () => {
-    const problem = toProblem(422, { title: '信用代码不对', code: 'credit-code', errors: { CreditCode: ['校验位应为 X'] } })
-    expect(problem).toMatchObject({ status: 422, code: 'credit-code', title: '信用代码不对', errors: { creditCode: ['校验位应为 X'] } })
+    const problem = toProblem(422, { title: '信用代码不正确', code: 'credit-code', errors: { CreditCode: ['校验位应为 X'] } })
+    expect(problem).toMatchObject({ status: 422, code: 'credit-code', title: '信用代码不正确', errors: { creditCode: ['校验位应为 X'] } })
   })
   it('without Chinese gets the words of its status', () => {
     expect(toProblem(404, { title: 'Not Found' })).toMatchObject({ code: 'not-found', title: '没有找到' })

@@ -12,7 +12,7 @@ export function makeRouter() {
     routes: [
       ...named(Object.values(features).flat()),
       { path: '/no-right', component: NoPermission, meta: { title: '无权使用' } },
-      { path: '/:rest(.*)*', component: NotFound, meta: { title: '没有此页' } },
+      { path: '/:rest(.*)*', component: NotFound, meta: { title: '页面不存在' } },
     ],
   })
 

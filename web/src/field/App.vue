@@ -23,7 +23,7 @@ watch(() => stage.value === 'open', noteRescuedFiles, { once: true })
 watch(() => stage.value === 'open', async () => {
   if (!lostToCamera) return
   await router.replace(lostToCamera)
-  say('手机在拍摄时关闭了本应用。以前记的都在；刚才拍的如果不在这里，请重拍或者从相册加入。', true)
+  say('手机在拍摄时关闭了本应用。此前的记录均已保存；如未显示刚拍摄的内容，请重拍或从相册加入。', true)
 }, { once: true })
 </script>
 

@@ -41,14 +41,14 @@ function openFirst() {
   <section class="all-functions" aria-label="全部功能" @keydown.esc="emit('close')">
     <header>
       <h2>全部功能</h2>
-      <el-input ref="field" v-model="text" placeholder="按平时的叫法找，如 一企一档、投诉、行政处罚" aria-label="查找功能" :suffix-icon="Search" @keydown.enter="openFirst" />
+      <el-input ref="field" v-model="text" placeholder="输入功能名称或常用叫法，如 一企一档、投诉、行政处罚" aria-label="查找功能" :suffix-icon="Search" @keydown.enter="openFirst" />
       <button type="button" class="close" aria-label="关闭全部功能" @click="emit('close')"><el-icon :size="18"><Close /></el-icon></button>
     </header>
     <p v-if="recentOnes.length && !text" class="lately">
-      最近用过<RouterLink v-for="one in recentOnes" :key="one.key" :to="one.path" @click="emit('close')">{{ one.title }}</RouterLink>
+      最近使用<RouterLink v-for="one in recentOnes" :key="one.key" :to="one.path" @click="emit('close')">{{ one.title }}</RouterLink>
     </p>
     <div class="scrolls">
-      <p v-if="!columns.length" class="hint">没有叫“{{ text.trim() }}”的功能。可换一个叫法，或者只输入其中两个字。</p>
+      <p v-if="!columns.length" class="hint">未找到名为“{{ text.trim() }}”的功能，请更换或缩短关键词。</p>
       <div class="columns">
         <section v-for="{ group, hits } in columns" :key="group" :aria-label="group">
           <h3><el-icon><component :is="groupIcons[group]" /></el-icon>{{ group }}</h3>
@@ -68,11 +68,11 @@ function openFirst() {
       </div>
     </div>
     <footer>
-      <span><b>加粗</b>：您菜单里的 {{ shownFunctions.filter(one => one.inMenu).length }} 项</span>
-      <span>其余：可以打开，可以加入常用</span>
-      <span v-if="isInsider"><el-icon><Lock /></el-icon> 其他岗位使用，点开可见该找谁</span>
+      <span><b>加粗</b>：您菜单中的 {{ shownFunctions.filter(one => one.inMenu).length }} 项</span>
+      <span>其余功能可打开，也可加入常用</span>
+      <span v-if="isInsider"><el-icon><Lock /></el-icon> 供其他岗位使用，打开可查看联系人</span>
       <span v-if="isInsider && choices.noLoggers">在线监控的功能在登记第一台监测设备后显示</span>
-      <span v-else-if="isInsider && choices.off.length">本局停用了 {{ allFunctions.filter(one => one.off).length }} 项，系统管理员可以重新启用</span>
+      <span v-else-if="isInsider && choices.off.length">本局停用了 {{ allFunctions.filter(one => one.off).length }} 项，系统管理员可重新启用</span>
     </footer>
     <el-dialog :model-value="lockedEntry !== undefined" :title="`“${lockedEntry?.title}”由其他岗位使用`" width="min(480px, 94vw)" append-to-body
       @close="lockedEntry = undefined">

@@ -21,7 +21,7 @@ function choose(division: Division) {
     <template #reference>
       <button type="button" class="opener" :aria-label="`地区：${divisions.chosenName}，点击更换`">{{ divisions.chosenName || '地区' }} ▾</button>
     </template>
-    <p class="hint">各列表从此地区看起，下次登录仍记得</p>
+    <p class="hint">各列表默认显示该地区，下次登录时保留</p>
     <el-tree :data="divisions.tree" :props="keys" node-key="code" :default-expanded-keys="divisions.tree.map(d => d.code)"
       :current-node-key="divisions.chosen || divisions.tree[0]?.code" highlight-current :expand-on-click-node="false" class="tree" @node-click="choose" />
   </el-popover>

@@ -103,7 +103,7 @@ useLive('inbox', () => void inbox.ask())
         <RouterLink to="/" class="logo"><img src="/qingjian.svg" alt="" width="24" height="24"><b>清鉴</b></RouterLink>
         <span v-if="divisions.home?.bureau" class="bureau">{{ divisions.home.bureau }}</span>
         <span v-if="session.demo" class="demo" title="数据均为虚构，仅供演示">{{ demoPercent < 100 ? `演示数据导入中 ${demoPercent}%` : '演示' }}</span>
-        <el-button v-if="session.demo && !narrow" type="primary" size="small" round title="看一件举报怎样办到结案" @click="tourStep = 0">导览</el-button>
+        <el-button v-if="session.demo && !narrow" type="primary" size="small" round title="查看举报办理全流程" @click="tourStep = 0">导览</el-button>
         <div class="search"><SearchBox /></div>
         <PlantPicker />
         <SegmentPicker v-if="session.may('readSources') && !session.post?.enterpriseId" />

@@ -40,7 +40,7 @@ const rowsText = (one: Export) => one.total ? `已导出 ${numberText(one.done)}
           </div>
         </li>
       </ul>
-      <p class="hint">离开或关闭页面不影响导出。文件只有您本人在当前岗位能下载，到期自动删除。</p>
+      <p class="hint">离开或关闭页面不影响导出。文件仅限本人以当前岗位下载，到期自动删除。</p>
     </section>
   </el-popover>
 </template>

@@ -10,7 +10,7 @@ const session = useSession()
 
 <template>
   <EmptyState kind="no-right" title="当前岗位不能使用此功能"
-    :detail="`“${route.query.title ?? '该页面'}”需要另外的岗位权限；当前岗位是 ${session.post?.organisation} ${session.post?.title}。`" code="no-right">
+    :detail="`“${route.query.title ?? '该页面'}”需要其他岗位权限；当前岗位是 ${session.post?.organisation} ${session.post?.title}。`" code="no-right">
     <WhomToAsk :key="route.fullPath" :permission="String(route.query.permission ?? '')" :path="String(route.query.then ?? '/')" />
   </EmptyState>
 </template>

@@ -39,12 +39,12 @@ async function runCommand(action: string) {
         <el-dropdown-item v-for="post in session.posts" :key="post.id" :command="post.id">
           <span class="tick">{{ post.id === session.post?.id ? '✓' : '' }}</span>{{
             post.organisation === post.title ? post.title : `${post.organisation} · ${post.title}`
-          }}<span v-if="session.joined.includes(post.id)" class="hint">（兼任，办事不用切换）</span>
+          }}<span v-if="session.joined.includes(post.id)" class="hint">（兼任，办事无需切换）</span>
         </el-dropdown-item>
         <el-dropdown-item command="me" divided>我的会话与令牌</el-dropdown-item>
         <el-dropdown-item v-if="session.may('readClues')" command="phone">手机端</el-dropdown-item>
         <el-dropdown-item v-if="session.may('readCases')" command="signature">我的签名</el-dropdown-item>
-        <el-dropdown-item command="password">修改口令</el-dropdown-item>
+        <el-dropdown-item command="password">修改密码</el-dropdown-item>
         <el-dropdown-item command="factor">动态码</el-dropdown-item>
         <el-dropdown-item command="out">退出登录</el-dropdown-item>
       </el-dropdown-menu>

@@ -87,7 +87,7 @@ useEventListener('keydown', onShortcut)
         <input ref="input" v-model="typed" type="text" placeholder="企业、文号、人员、功能、法条，或要办的事" aria-label="搜索内容" autocomplete="off" maxlength="60"
           role="combobox" aria-expanded="true" aria-controls="search-hits" :aria-activedescendant="activeResult && idOf(activeResult)"
           @keydown.down.prevent="moveSelection(1)" @keydown.up.prevent="moveSelection(-1)" @keydown.enter.prevent="onEnter">
-        <span class="hint">只搜您有权查看的</span>
+        <span class="hint">仅搜索您有权查看的内容</span>
         <kbd>Esc</kbd>
       </div>
     </template>
@@ -116,16 +116,16 @@ useEventListener('keydown', onShortcut)
     </div>
     <p v-if="problem" class="note bad">{{ problem.title }}；{{ problem.detail }}（<CodeLink :code="problem.code" />）</p>
     <p v-else-if="text && !activeResult" class="note" role="status">
-      {{ asking ? '正在查找…' : `没有找到“${text}”。可以少输几个字，或者只输编号的后几位。举报人的姓名和电话不参与搜索。` }}
+      {{ asking ? '正在查找…' : `未找到“${text}”。请缩短关键词，或输入编号的后几位。举报人的姓名和电话不参与搜索。` }}
     </p>
     <p v-else-if="only === '事项' && matters && matters.total > matters.hits.length && !asking" class="note">
-      共 {{ matters.total }} 件（{{ matters.kinds.map(each => `${each.kind} ${each.count}`).join('、') }}），列出前 {{ matters.hits.length }} 件。再加一个词可以缩小范围。
+      共 {{ matters.total }} 件（{{ matters.kinds.map(each => `${each.kind} ${each.count}`).join('、') }}），列出前 {{ matters.hits.length }} 件。增加关键词可缩小范围。
     </p>
     <div v-if="recent.length" class="chips recent">
-      <span class="hint">最近搜过</span>
+      <span class="hint">最近搜索</span>
       <button v-for="each in recent" :key="each" type="button" @click="typed = each; input?.focus()">{{ each }}</button>
     </div>
-    <p class="keys hint"><span><kbd>↑</kbd> <kbd>↓</kbd> 选择 <kbd>回车</kbd> 打开</span><span>编号可以只输后几位，名称可以输拼音首字母</span></p>
+    <p class="keys hint"><span><kbd>↑</kbd> <kbd>↓</kbd> 选择 <kbd>回车</kbd> 打开</span><span>可输入编号后几位或名称的拼音首字母</span></p>
   </el-dialog>
 </template>
 

@@ -21,11 +21,11 @@ const namesOf = (wantedRoles: readonly string[]) => (load.data.value ?? []).filt
 <template>
   <div class="whom">
     <p v-for="post in ownPosts" :key="post.id">
-      您的另一个岗位可以使用。<el-button type="primary" @click="switchPost(post, path).then(() => emit('went'))">切换到{{ post.title }}并打开</el-button>
+      您的另一个岗位可使用。<el-button type="primary" @click="switchPost(post, path).then(() => emit('went'))">切换到{{ post.title }}并打开</el-button>
     </p>
-    <p v-if="roles.length">使用它的岗位：{{ roles.map(role => roleWords[role]).join('、') }}。</p>
-    <p v-if="namesOf(roles)">可以找：{{ namesOf(roles) }}。</p>
-    <p v-if="!ownPosts.length">工作需要自己使用的，请{{ namesOf(['securityAdministrator']) || '安全管理员' }}为您增加岗位。</p>
+    <p v-if="roles.length">可使用的岗位：{{ roles.map(role => roleWords[role]).join('、') }}。</p>
+    <p v-if="namesOf(roles)">可联系：{{ namesOf(roles) }}。</p>
+    <p v-if="!ownPosts.length">如因工作需要使用，请{{ namesOf(['securityAdministrator']) || '安全管理员' }}为您增加岗位。</p>
   </div>
 </template>
 

@@ -44,7 +44,7 @@ export const catalogue: Record<Group, Declared[]> = {
     declareFunction('今日总览', ['/overview'], '总览 概况 态势 今日情况', 'monitoring'),
     declareFunction('企业报送', ['/submissions /receipts'], '报送 签发 回执'),
     declareFunction('更正和撤回记录', ['/corrections'], '更正 撤回 改错 填错 登记错误 重复登记 已撤回'),
-    declareFunction('修改口令', ['/password'], '改密码 修改密码 换密码 改口令'),
+    declareFunction('修改密码', ['/password'], '改密码 修改密码 换密码 改口令'),
     declareFunction('消息订阅', ['/messages/mine'], '消息 短信 通知 提醒'),
     declareFunction('时限一览', ['/time-limits', '/calendar'], '期限 法定期限 节假日 工作日 调休'),
   ],

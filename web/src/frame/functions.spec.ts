@@ -40,7 +40,7 @@ it('lets no page of a function write another name into its heading', () => {
     const [{ meta }, source] = [routeAt(path), sourceOf(path)]
     // A heading that says how things stand, or what is missing, is no name.
     const names = /<(?:ListPage|FormPage)\b(?:[^>"]|"[^"]*")*?\stitle="([^"]*)"|<h1>(\p{sc=Han}+)<\/h1>/u.exec(source)?.slice(1) ?? []
-    return names.filter(name => name && name !== meta?.title && !['登记本机关', '今天没有您参加的行动'].includes(name)).map(name => `${path}: ${name}`)
+    return names.filter(name => name && name !== meta?.title && !['登记本机关', '今日暂无您参加的行动'].includes(name)).map(name => `${path}: ${name}`)
   })
   expect(others).toEqual([])
 })

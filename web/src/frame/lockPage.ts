@@ -18,7 +18,7 @@ export async function lockPage() {
     messageLine,
     Object.assign(document.createElement('a'), { href: '/sign-in', target: '_blank', textContent: '在新标签页登录' }),
     Object.assign(document.createElement('button'), { className: 'as-link', textContent: `以${session.name}的原岗位继续`, onclick: () => void resume(true) }),
-    Object.assign(document.createElement('button'), { className: 'as-link', textContent: '不要未提交的内容，重新打开', onclick: () => location.reload() }),
+    Object.assign(document.createElement('button'), { className: 'as-link', textContent: '放弃未提交的内容并重新打开', onclick: () => location.reload() }),
   )
   addEventListener('focus', onFocus)
   await resume(false)
@@ -30,8 +30,8 @@ export async function lockPage() {
     isLocked = session.post !== undefined && !(ownPost && (switchBack || serverSession?.post.id === ownPost.id))
     document.body.classList.toggle('page-locked', isLocked)
     if (isLocked) {
-      const why = serverSession ? `这个浏览器现在登录的是${serverSession.name}（${serverSession.post.title}）` : '登录已经过期或者已经退出'
-      messageLine.textContent = `${why}。本页填写的内容还在，但没有提交。${ownPost ? '' : `请${session.name}重新登录，再回到本页。`}`
+      const why = serverSession ? `当前浏览器已登录${serverSession.name}（${serverSession.post.title}）` : '登录已过期或已退出'
+      messageLine.textContent = `${why}。本页填写的内容已保留，尚未提交。${ownPost ? '' : `请${session.name}重新登录，再回到本页。`}`
       if (!cover.isConnected) document.body.append(cover)
       return
     }

@@ -16,11 +16,11 @@ it('stands for as long as the database cannot commit', async () => {
   const checks = { standby: 'unhealthy' }
   shown(checks)
   await vi.advanceTimersByTimeAsync(1)
-  expect(document.body.textContent).toContain('没有同步备库')
+  expect(document.body.textContent).toContain('无同步备库')
   checks.standby = 'healthy'
   await vi.advanceTimersByTimeAsync(15_000)
   // Other files of tests share the page, and may have left their own text on it.
-  expect(document.body.textContent).not.toContain('没有同步备库')
+  expect(document.body.textContent).not.toContain('无同步备库')
 })
 
 it('says that a restored copy only reads, until it is confirmed', async () => {
@@ -36,6 +36,6 @@ it('says that a restored copy only reads, until it is confirmed', async () => {
 it('asks a server that works alone once, and says nothing', async () => {
   const ask = shown({})
   await vi.advanceTimersByTimeAsync(60_000)
-  expect(document.body.textContent).not.toContain('没有同步备库')
+  expect(document.body.textContent).not.toContain('无同步备库')
   expect(ask).toHaveBeenCalledOnce()
 })

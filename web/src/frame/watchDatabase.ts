@@ -11,7 +11,7 @@ function makeBanner(text: string, href: string, link: string) {
 /** Shows a banner, on the sign-in page too, while nothing can be saved: when a cluster's database cannot commit, or the data are a restored copy. */
 export function watchDatabase() {
   const showNoStandby = makeBanner(
-    '数据库没有同步备库或者连不上主库，暂时不能登录、保存和接收数据。一分钟后仍是这样，请立即通知系统管理员恢复数据库服务器。', '/manual/cluster', '处理办法')
+    '数据库无同步备库或无法连接主库，暂时不能登录、保存和接收数据。一分钟后如仍未恢复，请立即通知系统管理员恢复数据库服务器。', '/manual/cluster', '处理办法')
   const showRestored = makeBanner('本系统是从备份恢复的只读副本，不能办理事项，也不接收数据。如原系统已停用，请系统管理员', '/backups', '确认为正式系统')
   const timer = setInterval(() => void checkHealth(), 15_000)
   void checkHealth()

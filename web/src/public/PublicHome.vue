@@ -17,19 +17,19 @@ const q = ref('')
 const moreEntries = router.getRoutes().filter(route => route.meta.site === 'more').sort((a, b) => (a.meta.order ?? 0) - (b.meta.order ?? 0))
 const hints: Record<string, string> = {
   '/announcements': '公开举行的听证，以公告方式送达的文书',
-  '/typical-cases': '办过的案件讲给大家：案情、查处情况和启示',
-  '/quality-bulletins': '各区县空气和水的名次、同比变化和预警',
-  '/exceedances': '每个月自动监测超标的企业，以及此后怎样处理',
-  '/yearly-reports': '每年的处罚、强制、检查和许可各有多少',
-  '/campaigns': '经批准的专项检查：查什么，查多久',
+  '/typical-cases': '以案释法：案情、查处情况和启示',
+  '/quality-bulletins': '各区县空气和水环境质量排名、同比变化及预警',
+  '/exceedances': '每月自动监测超标企业及处理情况',
+  '/yearly-reports': '历年行政处罚、强制、检查和许可数量',
+  '/campaigns': '经批准的专项检查事项及期限',
   '/barred': '因弄虚作假不得从事监测、检验、环评服务的机构和期限',
-  '/doubts': '用提出质疑时得到的查询码，查看怎样答复',
-  '/cards': '按季度公布的超标单位，附每家的计算过程',
+  '/doubts': '凭查询码查看数据质疑的答复',
+  '/cards': '按季度公布的超标单位，附计算过程',
   '/incineration': '各焚烧炉的炉温和排放，每小时更新',
-  '/paper': '输入文书上的核验码，核对它是不是本局发出的',
-  '/proof': '在浏览器中核对一份公开文本是否在存证日志里、有没有被改动',
-  '/checkpoints': '留存今天的检查点，日后核对存证日志有没有被改写',
-  '/verify': '选择一个证据包文件，当场核验其中每份材料',
+  '/paper': '输入文书上的核验码，核验文书是否由本局发出',
+  '/proof': '在浏览器中核验公开文本是否已存证、是否被改动',
+  '/checkpoints': '留存今日检查点，供日后核验存证日志是否被改写',
+  '/verify': '选择证据包文件，即时核验其中的材料',
 }
 </script>
 
@@ -37,10 +37,10 @@ const hints: Record<string, string> = {
   <WarningBanners :warnings="outlook.data.value?.warnings ?? []" />
   <div class="hero">
     <form role="search" @submit.prevent="router.push({ path: '/sources', query: { q } })">
-      <h1>附近的工厂排得怎么样</h1>
+      <h1>企业排放查询</h1>
       <div><input v-model="q" type="search" aria-label="查企业" placeholder="企业名称、区县或行业"><button type="submit">查企业</button></div>
     </form>
-    <section><h2>看到或闻到污染</h2><RouterLink to="/complaint" class="tell">投诉举报，不用注册</RouterLink></section>
+    <section><h2>环境污染投诉举报</h2><RouterLink to="/complaint" class="tell">投诉举报，无需注册</RouterLink></section>
   </div>
   <PublicCounties />
   <div class="two">
@@ -53,7 +53,7 @@ const hints: Record<string, string> = {
       </p>
     </section>
     <section>
-      <header><h2>双随机抽查</h2><RouterLink to="/draws">怎样验算</RouterLink></header>
+      <header><h2>双随机抽查</h2><RouterLink to="/draws">如何验算</RouterLink></header>
       <p v-if="draws.data.value?.items.length === 0" class="hint">暂无抽查。</p>
       <p v-for="row in draws.data.value?.items" :key="row.id" class="row">
         <RouterLink :to="`/draws/${row.id}`">{{ row.year }}年第{{ row.quarter }}季度</RouterLink><span>{{ words.DrawState[row.state].word }}</span>

@@ -11,7 +11,7 @@ export function makeRouter() {
     routes: [
       { path: '/', component: PublicHome, meta: { title: '首页' } },
       ...Object.values(features).flat(),
-      { path: '/:rest(.*)*', component: PublicNotFound, meta: { title: '没有此页' } },
+      { path: '/:rest(.*)*', component: PublicNotFound, meta: { title: '页面不存在' } },
     ],
     scrollBehavior: (_to, _from, saved) => saved ?? { top: 0 },
   })

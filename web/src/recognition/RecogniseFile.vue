@@ -28,7 +28,7 @@ const recognise = () => read(fetchFile(), async pages => {
 
 <template>
   <span v-if="isReadable" class="no-print">
-    <span v-if="isStored" class="hint" role="status">文字已识别，可被搜索</span>
+    <span v-if="isStored" class="hint" role="status">文字已识别，可供搜索</span>
     <button v-else-if="!progress" type="button" class="as-link" title="识别后可按内容搜索到该文件" @click="recognise">识别文字</button>
     <ReadingState :progress="progress" :fault="fault" @cancel="cancel" />
   </span>

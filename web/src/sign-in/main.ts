@@ -128,7 +128,7 @@ function offerDemo(accounts: Schemas['DemoAccountsView'][]) {
     start.disabled = findElement('#posts').hidden = !open
     findElement('#filling').hidden = percent === 100
     findElement<HTMLProgressElement>('#filling progress').value = percent
-    findElement('#filling span').textContent = open ? `可以开始了，其余数据还在导入（${percent}%）。` : `正在办理演示城市最近几周的事项，办完就可以开始（${percent}%）。`
+    findElement('#filling span').textContent = open ? `系统已可使用，其余数据正在导入（${percent}%）。` : `正在生成演示城市最近几周的事项，完成后即可使用（${percent}%）。`
   })
 }
 
@@ -148,8 +148,8 @@ findElement('form').onsubmit = event => {
 updateButton()
 watchDatabase()
 const troubles: Record<string, string> = {
-  away: '统一身份认证服务现在没有应答。请稍后再试，或者用账号和口令登录。',
-  failed: '统一身份认证没有通过。请再试一次，或者用账号和口令登录；一直这样的请告诉系统管理员。',
+  away: '统一身份认证服务暂无响应。请稍后再试，或用账号和密码登录。',
+  failed: '统一身份认证未通过。请重试，或用账号和密码登录；如仍未通过，请联系系统管理员。',
 }
 const outsideResult = urlParams.get('outside')
 if (outsideResult) history.replaceState(null, '', `/sign-in?then=${encodeURIComponent(returnPath)}`)

@@ -39,7 +39,7 @@ const periods = (Object.keys(words.AnalysisPeriod).filter(key => key !== 'days')
   <span class="day-range">
     <el-date-picker v-model="range" type="daterange" value-format="YYYY-MM-DD" start-placeholder="开始日期" end-placeholder="结束日期" range-separator="至" unlink-panels
       :shortcuts="planned ? undefined : periods" aria-label="日期范围" />
-    <small v-if="beginsEarly && !planned">本系统 {{ dayText(choices.firstDay!) }} 启用，<br>更早的记录不一定齐全</small>
+    <small v-if="beginsEarly && !planned">本系统 {{ dayText(choices.firstDay!) }} 启用，<br>更早的记录可能不完整</small>
   </span>
 </template>
 

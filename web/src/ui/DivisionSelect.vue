@@ -22,13 +22,13 @@ const shownRows = computed(() => offered(rows.value, searchText.value, chosen.va
 
 <template>
   <el-select :model-value="chosen || undefined" filterable :filter-method="(text: string) => { searchText = text }" default-first-option
-    placeholder="请选择，或输入名称查找" no-data-text="没有这个区划" @update:model-value="(code?: string) => { chosen = code ?? '' }"
+    placeholder="请选择，或输入名称查找" no-data-text="未找到该区划" @update:model-value="(code?: string) => { chosen = code ?? '' }"
     @visible-change="(open: boolean) => { if (!open) searchText = '' }">
     <el-option v-for="one in shownRows" :key="one.code" :value="one.code" :label="one.name">
       <span :style="{ paddingLeft: `${searchText ? 0 : one.depth}em` }">{{ one.name }}</span>
       <span v-if="one.within && (divisions.tree.length > 1 || (searchText && one.code.length > 6))" class="within" aria-hidden="true">{{ one.within }}</span>
     </el-option>
-    <template v-if="!searchText && shownRows.length < rows.length" #footer><span class="hint">没有列出的，请输入名称查找</span></template>
+    <template v-if="!searchText && shownRows.length < rows.length" #footer><span class="hint">如未列出，请输入名称查找</span></template>
   </el-select>
 </template>
 

@@ -21,7 +21,7 @@ defineProps<{ why: Why }>()
         <p v-if="rule.trust && rule.trust !== 'text'" class="hint">
           <template v-if="rule.confirmedBy">已由 {{ rule.confirmedBy }}
             确认<template v-if="rule.confirmedAt">（<DateTimeText :value="rule.confirmedAt" />）</template>。</template>
-          <template v-else-if="rule.setting">这是设定，没有原文可以核对。</template>
+          <template v-else-if="rule.setting">此项为系统设定，无原文可供核对。</template>
           <template v-else>{{ trustWords[rule.trust].meaning }}</template>
         </p>
         <p class="hint">
@@ -31,7 +31,7 @@ defineProps<{ why: Why }>()
             rule.effectiveUntil ? `，至 ${dayText(rule.effectiveUntil)}` : '' }}</template>
         </p>
         <p v-if="rule.source" class="hint">出处：{{ rule.source }}</p>
-        <p v-if="rule.digest" class="code">规则摘要 {{ rule.digest }}</p>
+        <p v-if="rule.digest" class="code">规则校验值 {{ rule.digest }}</p>
       </article>
     </section>
     <section v-if="why.inputs.length">
@@ -53,7 +53,7 @@ defineProps<{ why: Why }>()
       </ol>
     </section>
     <section v-if="why.notes?.length"><h3>说明</h3><p v-for="(note, index) in why.notes" :key="index">{{ note }}</p></section>
-    <p v-if="why.digest" class="code">结论摘要 {{ why.digest }}</p>
+    <p v-if="why.digest" class="code">结论校验值 {{ why.digest }}</p>
   </div>
 </template>
 

@@ -88,7 +88,7 @@ function retryUpload(entry: PendingUpload) {
         </template>
         <template v-else>
           <progress :value="entry.part" max="1" :aria-label="`上传 ${entry.file.name}`" />
-          <button type="button" class="as-link" :aria-label="`不传 ${entry.file.name}`" @click="drop(entry.key)">取消上传</button>
+          <button type="button" class="as-link" :aria-label="`不上传 ${entry.file.name}`" @click="drop(entry.key)">取消上传</button>
         </template>
       </li>
     </ul>

@@ -11,7 +11,7 @@ const wording = computed(() => wordingOf(question, given))
 </script>
 
 <template>
-  <div v-if="facts.length" role="group" :aria-label="`${question.question}：看到的是哪种情况`">
+  <div v-if="facts.length" role="group" :aria-label="`${question.question}：现场情形`">
     <el-checkbox v-for="{ label } in facts" :key="label" :model-value="wording.facts.includes(label)" class="fact"
       @update:model-value="emit('change', togglingFact(question, label))">{{ label }}</el-checkbox>
   </div>
@@ -19,9 +19,9 @@ const wording = computed(() => wordingOf(question, given))
     @update:model-value="typed => emit('change', fillingBlank(question, name, typed))">
     <template #prepend>{{ name }}</template>
   </el-input>
-  <el-input :model-value="wording.own" type="textarea" :rows="2" :placeholder="wording.facts.length ? '补充，可以不写' : '所见情况：什么、在哪里、持续多久'"
+  <el-input :model-value="wording.own" type="textarea" :rows="2" :placeholder="wording.facts.length ? '补充说明（选填）' : '现场情况：具体问题、位置、持续时间'"
     :aria-label="`${question.question}：所见情况`" @update:model-value="typed => emit('change', writingOwn(question, typed))" />
-  <p v-if="wording.facts.length"><span class="hint">笔录里这样写：</span>{{ wordingText(question, given.answer, wording) }}</p>
+  <p v-if="wording.facts.length"><span class="hint">笔录表述：</span>{{ wordingText(question, given.answer, wording) }}</p>
 </template>
 
 <style scoped>

@@ -25,7 +25,7 @@ test('asks what the answers leave to be asked', async () => {
   expect(answers.value.map(one => one.answer)).toEqual(['yes', '简化管理'])
   await press('否')
   expect(page.text()).not.toContain('管理类别')
-  expect(page.text()).toContain('去拍照取证')
+  expect(page.text()).toContain('拍照取证')
 })
 
 test('words a finding from the fact that an officer chooses', async () => {

@@ -23,7 +23,7 @@ const answers = defineModel<FormAnswer[]>({ required: true })
 const questions = computed(() => asked(props.form, answers.value))
 const groups = computed(() => grouped(questions.value.filter(({ question }) => props.photos || question.answerType !== 'photo')))
 const numberHint = (question: FormQuestion) => question.range ? rangeText(question.range)
-  : isConcentration(question) ? '数值；低于检出限的写 0.05L 或者未检出' : question.unit ? '数值' : '数值和单位'
+  : isConcentration(question) ? '数值；低于检出限时填 0.05L 或未检出' : question.unit ? '数值' : '数值和单位'
 
 const unlocatedId = ref('')
 const locate = (question: FormQuestion) => navigator.geolocation.getCurrentPosition(
@@ -66,21 +66,21 @@ const set = (question: FormQuestion, answer: string) => change(question, answeri
       </el-input>
       <p v-else-if="question.answerType === 'repeat'">
         <el-input-number :model-value="answer?.answer ? entries(answer.answer) : undefined" :min="0" :max="mostEntries" :precision="0"
-          :aria-label="`${question.question}：共几项`" placeholder="共几项" @update:model-value="count => set(question, String(count ?? ''))" />
-        <span class="hint"> 项，每一项各答一遍</span>
+          :aria-label="`${question.question}：项数`" placeholder="项数" @update:model-value="count => set(question, String(count ?? ''))" />
+        <span class="hint"> 项，需逐项填写</span>
       </p>
       <el-input v-else-if="question.answerType === 'text'" :model-value="answer?.answer" :aria-label="question.question" placeholder="所见情况"
         @update:model-value="text => set(question, text)" />
-      <p v-if="question.answerType === 'several'" class="hint">可以选几项。</p>
+      <p v-if="question.answerType === 'several'" class="hint">可多选。</p>
       <p v-if="question.default && !answer?.answer">
         <button type="button" class="as-link" @click="set(question, question.default)">填入：{{ answerText(question, question.default) }}</button>
       </p>
-      <p v-if="unlocatedId === question.id" class="wrong fault">没有取到位置，请允许浏览器定位，或者直接填写。</p>
+      <p v-if="unlocatedId === question.id" class="wrong fault">未获取到位置，请允许浏览器定位，或直接填写。</p>
       <p v-if="wrong({ question, answer }, questions)" class="wrong fault">{{ wrong({ question, answer }, questions) }}</p>
       <FindingFields v-if="answer && (answer.note || isFinding({ question, answer }))" :question="question" :given="answer" :offers="offersFacts"
         @change="made => change(question, made)" />
       <p v-if="photos && (question.answerType === 'photo' || (question.evidenceOnNo && isFinding({ question, answer })))">
-        <button type="button" class="as-link" @click="emit('photo')">{{ photos(question.id) ? `已有照片 ${photos(question.id)} 张，再拍` : '去拍照取证' }}</button>
+        <button type="button" class="as-link" @click="emit('photo')">{{ photos(question.id) ? `已有照片 ${photos(question.id)} 张，继续拍摄` : '拍照取证' }}</button>
       </p>
     </article>
   </section>

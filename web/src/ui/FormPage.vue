@@ -83,7 +83,7 @@ function withFieldLabel(refusal: Problem) {
   const [field = ''] = Object.keys(refusal.errors)
   const label = labels.get(field)?.label
   if (refusal.code !== 'bad-request' || !label || !refusal.title.includes(field)) return refusal
-  const fault = `请填写${label}；已经填写的，请检查写法。`
+  const fault = `请填写${label}；如已填写，请检查格式。`
   return new Problem(refusal.status, refusal.code, fault, '', { [field]: [fault] })
 }
 
@@ -125,7 +125,7 @@ async function focusFaults() {
     <h1 v-if="title">{{ title }}</h1>
     <p v-if="draft" class="note box-caution" role="status">
       有一份未提交的草稿（{{ shortText(draft.at) }}）。
-      <button type="button" class="as-link" @click="restoreDraft">继续填写</button>　<button type="button" class="as-link" @click="dropDraft">不要了</button>
+      <button type="button" class="as-link" @click="restoreDraft">继续填写</button>　<button type="button" class="as-link" @click="dropDraft">放弃草稿</button>
     </p>
     <div v-if="problem || faultList.length" ref="top" class="faults box-refused fault" role="alert" tabindex="-1">
       <p v-if="problem">

@@ -306,7 +306,7 @@ defineExpose({ reload: load.reload, filter, state, rows })
       <StateTabs v-if="tabs.length && !$slots.states && !hasFew" v-model="state" :tabs="tabs" :counts="counts" :tone-of="toneOf" />
       <form ref="filterForm" class="filters" role="search" @submit.prevent="load.reload()">
         <template v-if="!hasFew">
-          <el-switch v-if="hasSteps" :model-value="filter.waitsForMe === 'true'" active-text="我的" aria-label="我的" title="只看待您办理的"
+          <el-switch v-if="hasSteps" :model-value="filter.waitsForMe === 'true'" active-text="我的" aria-label="我的" title="仅显示待您办理的事项"
             @change="on => { filter.waitsForMe = on ? 'true' : '' }" />
           <el-input v-model="filter.q" clearable :placeholder="searchFor" :aria-label="`搜索：${searchFor}`" class="search" />
           <OfferedFilters v-if="!foldsOffered" :offered="offeredFilters" :filter="filter" @set="setFilter" />
@@ -331,7 +331,7 @@ defineExpose({ reload: load.reload, filter, state, rows })
     </EmptyState>
     <div v-else ref="table" class="table print-whole" :class="{ ticked: many.things.length }">
       <div class="fill print-whole">
-        <p v-if="problem" class="stale" role="status">未能更新：{{ problem.title.replace(/。$/, '') }}（<CodeLink :code="problem.code" />），下面是之前的数据。</p>
+        <p v-if="problem" class="stale" role="status">未能更新：{{ problem.title.replace(/。$/, '') }}（<CodeLink :code="problem.code" />），以下为更新前的数据。</p>
         <ul v-if="narrow && rows.length" class="cards">
           <li v-for="(row, at) in rows" :key="at" :class="[rowClass?.(row), { openable }]" @click="open(row)">
             <div class="first">
@@ -397,8 +397,8 @@ defineExpose({ reload: load.reload, filter, state, rows })
           </el-table-column>
           <template #empty>
             <el-skeleton v-if="!load.data.value" :rows="5" animated class="bones" />
-            <EmptyState v-else-if="filtered" kind="nothing-found" title="没有符合条件的记录"
-              :detail="filter.q ? `搜索了“${plainText(filter.q)}”及所选条件，可减少条件再看。` : '可减少筛选条件再看。'">
+            <EmptyState v-else-if="filtered" kind="nothing-found" title="暂无符合条件的记录"
+              :detail="filter.q ? `当前按“${plainText(filter.q)}”及所选条件查询，请减少条件后重试。` : '请减少筛选条件后重试。'">
               <el-button @click="list.reset()">重置条件</el-button>
             </EmptyState>
             <EmptyState v-else kind="empty" :title="empty?.title ?? `暂无${heading}`" :detail="empty?.detail">

@@ -25,7 +25,7 @@ defineSlots<{
   <el-skeleton v-else-if="data === undefined" :rows="rows ?? 6" animated class="bones" aria-label="正在加载" />
   <template v-else>
     <p v-if="problem" class="stale no-print box-caution gap-below" role="status">
-      未能更新：{{ problem.title.replace(/。$/, '') }}，下面是之前的数据。<button type="button" class="as-link" @click="load.reload()">重试</button>
+      未能更新：{{ problem.title.replace(/。$/, '') }}，以下为更新前的数据。<button type="button" class="as-link" @click="load.reload()">重试</button>
     </p>
     <slot :data="data" />
   </template>

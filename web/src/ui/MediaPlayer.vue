@@ -10,7 +10,7 @@ function checkPicture(event: Event) { unplayable.value = !(event.target as HTMLV
 </script>
 
 <template>
-  <p v-if="unplayable" class="hint">这个浏览器放不了这种格式，请<a :href="`/api/files/${id}`" :download="name">下载原件</a>后用播放器打开。</p>
+  <p v-if="unplayable" class="hint">当前浏览器无法播放该格式，请<a :href="`/api/files/${id}`" :download="name">下载原件</a>后用播放器打开。</p>
   <audio v-else-if="sound" :src="`/api/files/${id}`" controls preload="metadata" :aria-label="name" @error="unplayable = true" />
   <video v-else :src="`/api/files/${id}`" controls playsinline preload="metadata" :aria-label="name" @error="unplayable = true"
     @loadedmetadata="checkPicture" />

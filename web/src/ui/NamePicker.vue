@@ -40,7 +40,7 @@ async function choose(selection?: string | string[]) {
   name.value = names.join('、')
   if (!mayAdd) return
   for (const one of names.filter(one => !before.includes(one) && !allOffers.value.some(offer => offer.name === one && !offer.usual))) {
-    if (await perform(() => call('POST', '/api/departments', { name: one }), `已把“${one}”加入部门名录`)) await offers.reload()
+    if (await perform(() => call('POST', '/api/departments', { name: one }), `已将“${one}”加入部门名录`)) await offers.reload()
   }
 }
 </script>
@@ -48,12 +48,12 @@ async function choose(selection?: string | string[]) {
 <template>
   <el-select v-if="mayRead" :id="id" class="name-picker" :model-value="chosen" :multiple="several(picks)" filterable
     :filter-method="(text: string) => { searchText = text.trim() }"
-    default-first-option :reserve-keyword="false" clearable :placeholder="onlyKnown ? '按姓名或者单位查找' : '查找并选择；没有的，输入全称'"
-    no-data-text="人员名录里没有这个人" @update:model-value="choose" @visible-change="searchText = ''">
+    default-first-option :reserve-keyword="false" clearable :placeholder="onlyKnown ? '按姓名或单位查找' : '查找并选择；如未列出，请输入全称'"
+    no-data-text="人员名录中无此人" @update:model-value="choose" @visible-change="searchText = ''">
     <el-option v-for="one in shownOffers" :key="one.name" :value="one.name" :label="one.name" :disabled="one.barred">
       {{ one.name }} <small class="hint">{{ one.note ?? one.group }}</small>
     </el-option>
-    <el-option v-if="newName" :key="`new ${newName}`" :value="newName" :label="newName">{{ mayAdd ? `＋ 把“${newName}”加入部门名录` : `填写“${newName}”` }}</el-option>
+    <el-option v-if="newName" :key="`new ${newName}`" :value="newName" :label="newName">{{ mayAdd ? `＋ 将“${newName}”加入部门名录` : `填写“${newName}”` }}</el-option>
   </el-select>
   <el-input v-else :id="id" :model-value="name ?? ''" @update:model-value="(text: string) => { name = text }" />
 </template>

@@ -27,9 +27,9 @@ onBeforeUnmount(() => clearTimeout(timer))
 
 <template>
   <section class="preview" aria-label="文书预览" tabindex="0">
-    <p class="hint"><b>文书预览</b> 确认后编文号、定稿，不能再改。{{ papers.loading.value ? '正在更新…' : '' }}</p>
-    <p v-if="!body || papers.problem.value" class="not-yet" role="status">{{ body ? papers.problem.value?.title : '填写齐全后在这里显示文书。' }}</p>
-    <p v-else-if="papers.data.value?.length === 0" class="not-yet" role="status">按现在填写的内容，这一步不出文书。</p>
+    <p class="hint"><b>文书预览</b> 确认后生成文号并定稿，无法再修改。{{ papers.loading.value ? '正在更新…' : '' }}</p>
+    <p v-if="!body || papers.problem.value" class="not-yet" role="status">{{ body ? papers.problem.value?.title : '填写齐全后在此显示文书。' }}</p>
+    <p v-else-if="papers.data.value?.length === 0" class="not-yet" role="status">根据当前填写的内容，该步骤不生成文书。</p>
     <template v-else><PaperSheet v-for="(sheet, at) in papers.data.value" :key="at" v-bind="sheet" number="（文号待编）" /></template>
   </section>
 </template>

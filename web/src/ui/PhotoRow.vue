@@ -9,7 +9,7 @@ const addressOf = (id: string) => (props.at ? `${props.at}/${id}` : `/api/files/
   <div class="photos in-row">
     <a v-for="(id, place) in ids" :key="id" :href="addressOf(id)" target="_blank" rel="noopener"><img :src="addressOf(id)"
       :alt="`${label} ${place + 1}`"></a>
-    <span v-if="!ids.length" class="hint">没有照片</span>
+    <span v-if="!ids.length" class="hint">暂无照片</span>
   </div>
 </template>
 

@@ -32,7 +32,7 @@ function turnPage(by: number) { page.value += by; void load.reload() }
   <form class="gap-around" role="search" @submit.prevent="load.reload()"><input v-model="q" type="search" :placeholder="example" :aria-label="label"></form>
   <LoadState :load="load">
     <template #default="{ data }">
-      <p v-if="data.items.length === 0" class="card empty">{{ q ? `没有找到与“${plainText(q)}”有关的内容，可减少字数再查。` : empty }}</p>
+      <p v-if="data.items.length === 0" class="card empty">{{ q ? `未找到与“${plainText(q)}”有关的内容，请缩短关键词后重试。` : empty }}</p>
       <div v-else class="rows"><slot :rows="data.items" /></div>
       <nav v-if="data.total > data.size" aria-label="翻页">
         <button type="button" :disabled="page === 1" @click="turnPage(-1)">上一页</button> 第 {{ page }} 页，共 {{ data.total }} 条

@@ -144,7 +144,7 @@ function drawBaseMap() {
   baseFault.value = ''
   for (const layer of tiles) map?.removeLayer(layer)
   const { base } = props
-  tiles = base ? baseLayers(base, reason => { if (base.number === props.base?.number) baseFault.value = `底图部分没有取到，数据不受影响。${reason}` }) : []
+  tiles = base ? baseLayers(base, reason => { if (base.number === props.base?.number) baseFault.value = `部分底图加载失败，数据不受影响。${reason}` }) : []
   for (const layer of tiles) map?.addLayer(layer)
   ground.changed()
 }
@@ -288,7 +288,7 @@ watch(selected, id => {
     </div>
     <span class="scale" :style="{ width: `${scale.width}px` }">{{ scale.words }}</span>
     <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
-    <p v-else-if="isBlank && !base" class="empty hint">尚未载入边界，也没有带坐标的点位。</p>
+    <p v-else-if="isBlank && !base" class="empty hint">暂无边界数据和带坐标的点位。</p>
     <p v-if="base || credits" class="made">
       <span v-if="baseFault" class="base-fault" role="status">{{ baseFault }}</span>{{ [base?.attribution, credits].filter(Boolean).join('；') }}
     </p>

@@ -74,7 +74,7 @@ const value = defineModel<unknown>({ required: true })
     <el-option v-for="[key, word] in choices" :key="key" :value="key" :label="word" />
   </el-select>
   <el-select v-else-if="kind === 'text' && offers?.length" :id="id" :model-value="(value as string) || undefined" filterable allow-create default-first-option
-    clearable placeholder="选择，或者输入后回车" @update:model-value="(text?: string) => { value = text ?? '' }" :options="optionsOf(offers)" />
+    clearable placeholder="选择，或输入后回车" @update:model-value="(text?: string) => { value = text ?? '' }" :options="optionsOf(offers)" />
   <el-input v-else :id="id" :model-value="(value as string)" :type="kind === 'long' ? 'textarea' : 'text'" :autosize="{ minRows: 3, maxRows: 12 }"
     :maxlength="most" :placeholder="example" @update:model-value="text => { value = text }">
     <template v-if="unit" #append>{{ unit }}</template>

@@ -20,7 +20,7 @@ if (listsEntries) useLive('outside-entries', () => void entries.reload())
 <template>
   <p v-for="one in data ?? []" :key="one.id" class="returned no-print">
     <StateTag v-bind="words.ReturnedRowState[one.state]" />
-    {{ plainText(one.formName) }}退回了这一条：<b>{{ plainText(one.reasons.join('；')) }}</b> <RouterLink :to="`/returned-rows/${one.id}`">查看退回事项</RouterLink>
+    {{ plainText(one.formName) }}退回了该事项：<b>{{ plainText(one.reasons.join('；')) }}</b> <RouterLink :to="`/returned-rows/${one.id}`">查看退回事项</RouterLink>
   </p>
   <p v-for="one in entries.data.value?.items.filter(each => each.state !== 'lapsed') ?? []" :key="one.id" class="entry no-print">
     <StateTag v-bind="words.OutsideEntryState[one.state]" />{{ ' ' }}

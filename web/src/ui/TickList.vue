@@ -16,7 +16,7 @@ const load = useFollowingLoad(() => {
   const [id = '', act = ''] = props.path.split('/').slice(-2)
   return get(`/api/approvals/${id}/${act}`)
 })
-const hint = computed(() => (load.data.value?.refuses ? '可以只勾选核对过的事项；不符合的须写明原因。' : '对照右侧材料逐项勾选。全部符合才能同意；不符合的须写明原因。'))
+const hint = computed(() => (load.data.value?.refuses ? '可只勾选已核对的事项；不符合的事项须填写原因。' : '对照右侧材料逐项勾选。全部符合方可同意；不符合的事项须填写原因。'))
 
 const tickOf = (name: string) => ticks.value.find(tick => tick.name === name)
 function change(name: string, changes: Partial<Tick>) {
@@ -47,14 +47,14 @@ const linkOf = ({ path, paperId, fileId }: Schemas['ItemMaterial']) => path ?? (
                 <el-radio :value="false">不符合</el-radio>
               </el-radio-group>
               <el-input v-if="tickOf(item.name)" :model-value="tickOf(item.name)?.note" size="small" maxlength="200" :aria-label="`${item.name}的说明`"
-                :placeholder="tickOf(item.name)?.passed ? '说明（选填）' : '哪里不符合（必填）'" @update:model-value="note => change(item.name, { note })" />
+                :placeholder="tickOf(item.name)?.passed ? '说明（选填）' : '不符合之处（必填）'" @update:model-value="note => change(item.name, { note })" />
             </div>
             <div class="materials" role="group" :aria-label="`${item.name}的材料`" tabindex="0">
               <p v-for="(one, at) in item.materials" :key="at">
                 <a v-if="linkOf(one)" :href="linkOf(one)" target="_blank" rel="noopener">{{ plainText(one.name) }}</a>
                 <b v-else class="muted">{{ plainText(one.name) }}</b>　{{ plainText(one.text ?? '') }}
               </p>
-              <p v-if="!item.materials.length" class="hint">案卷中没有这项材料。</p>
+              <p v-if="!item.materials.length" class="hint">案卷中无该材料。</p>
             </div>
           </li>
         </ol>

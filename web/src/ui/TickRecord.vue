@@ -13,7 +13,7 @@ watch(() => props.version, () => void load.reload())
 <template>
   <section v-if="load.data.value?.length || load.problem.value" class="in-column-close" aria-label="审核记录">
     <h3>审核记录</h3>
-    <p v-if="load.problem.value" class="hint">没有读出：{{ load.problem.value.title }}</p>
+    <p v-if="load.problem.value" class="hint">未识别：{{ load.problem.value.title }}</p>
     <table v-for="(taken, at) in load.data.value" :key="at" class="ruled">
       <caption><b>{{ taken.word }}</b>　{{ plainText(taken.byName) }}　{{ shortText(taken.at) }}</caption>
       <tbody>

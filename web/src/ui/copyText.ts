@@ -21,7 +21,7 @@ export async function copyText(text: string, done = '已复制') {
   try { await navigator.clipboard.writeText(text) }
   catch {
     if (!copyByCommand(text)) {
-      ElMessage({ type: 'warning', message: '浏览器没有允许复制，请选中后按 Ctrl+C。' })
+      ElMessage({ type: 'warning', message: '浏览器不允许复制，请选中后按 Ctrl+C。' })
       return false
     }
   }

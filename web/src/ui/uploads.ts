@@ -34,13 +34,13 @@ export function gatherUploads(): ComputedRef<Required<Pending>> {
 
 /** Why nothing can be submitted now; empty when it can. */
 export const heldBack = ({ going, failed, unused }: Pending) => [
-  going ? `${going} 个文件还在上传` : '', failed ? `${failed} 个文件没有传上，请重传或者移除` : '', unused ? `${unused} 个文件已传好，尚未加入` : '',
+  going ? `${going} 个文件正在上传` : '', failed ? `${failed} 个文件上传失败，请重传或移除` : '', unused ? `${unused} 个文件已上传，尚未加入` : '',
 ].filter(Boolean).join('；')
 
 /** Asks for confirmation before closing something that has running uploads or typed text that would be lost. */
 export async function mayClose({ going, typed }: Pending) {
-  if (going > 0) return confirmAction(`${going} 个文件还在上传，现在关闭，这些文件不会保存。`, '关闭')
-  return !typed || confirmAction('填写的内容尚未提交，现在关闭就会丢失。', '关闭')
+  if (going > 0) return confirmAction(`${going} 个文件正在上传，关闭后将不会保存。`, '关闭')
+  return !typed || confirmAction('填写的内容尚未提交，关闭后将丢失。', '关闭')
 }
 
 /** Closing of a dialog, drawer or panel with a form: for its 取消 and for its `before-close`. */

@@ -6,6 +6,6 @@ export function useUnloadWarning(wouldLose: () => boolean) {
     if (!wouldLose()) return
     event.preventDefault()
     // Chromium before 119 looks at this alone.
-    event.returnValue = '有内容没有保存'
+    event.returnValue = '有内容未保存'
   })
 }

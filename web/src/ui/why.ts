@@ -13,7 +13,7 @@ export type Why = Pick<OfVerdict, 'title' | 'lines'> & Partial<Pick<OfVerdict, '
 }
 
 export const trustWords: Record<OfVerdict['rules'][number]['trust'], { word: string, tone: 'good' | 'near' | 'bad', meaning: string }> = {
-  'text': { word: '已核对原文', tone: 'good', meaning: '规则与公布的原文逐字核对过。' },
+  'text': { word: '已核对原文', tone: 'good', meaning: '规则已与公布的原文逐字核对。' },
   'second-hand': { word: '据转述', tone: 'near', meaning: '规则取自转载或解读，尚未与公布的原文核对。' },
   'memory': { word: '待法制确认', tone: 'bad', meaning: '规则未经原文核对；法制人员确认之前，据此作出的文书不能签发。' },
 }

@@ -43,7 +43,7 @@ async function bulletin() {
   await press(head, '签发并公开')
   await head.getByText('一、环境空气质量').waitFor()
   await submit(head, '签发并公开')
-  await head.goto(base + await head.getByRole('link', { name: '公众看到的页面' }).getAttribute('href'))
+  await head.goto(base + await head.getByRole('link', { name: '公开页面' }).getAttribute('href'))
   await expectText(head, '下载原文', '柞水县', '请柞水县补齐数据。')
 }
 

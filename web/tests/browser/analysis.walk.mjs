@@ -57,7 +57,7 @@ async function run() {
   await page.getByText('永安路夜市').first().waitFor()
   await page.goBack()
 
-  await press(page, '放到看板')
+  await press(page, '添加到看板')
   await page.getByLabel('看板名称').fill('举报一览')
   await press(page, '保存')
   await page.getByRole('button', { name: '编排' }).click()

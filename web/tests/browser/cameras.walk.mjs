@@ -103,7 +103,7 @@ test('cameras: a clip is kept and plays', async () => {
 test('cameras: H.265 is explained, and still gives a picture', async () => {
   await open('新装枪机')
   await office.see('视频编码是 H.265，该浏览器不能播放')
-  await press('看当前图片')
+  await press('查看当前图片')
   await until('the picture', () => page.getByAltText('新装枪机的图片').evaluate(image => image.naturalWidth === 96), 60)
   await picture('h265')
 })
@@ -115,6 +115,6 @@ test('cameras: the page of a mark has the cameras and clips of its outlet', asyn
   await page.getByRole('button', { name: /^录像 .*总排口球机/ }).click()
   await office.see('SHA-256')
   await picture('mark')
-  await press('看画面：总排口球机')
+  await press('查看画面：总排口球机')
   await plays('总排口球机的实时画面')
 })

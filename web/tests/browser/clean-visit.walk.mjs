@@ -42,11 +42,11 @@ test('phone: a clean visit takes at most 25 taps, and its record says no more th
 
   await countTaps(page)
   await phone.tap('检查要点')
-  await phone.tap('我到了，开始检查')
-  await photograph('拍两人亮证', shoot.photo())
+  await phone.tap('已到达，开始检查')
+  await photograph('拍摄两人亮证', shoot.photo())
   await page.getByText('两部手机互相扫码').waitFor({ state: 'detached' })
-  await phone.tap('已经出示')
-  await page.getByText('已经出示').waitFor({ state: 'detached' })
+  await phone.tap('已出示')
+  await page.getByText('已出示').waitFor({ state: 'detached' })
   for (const word of ['对方已确认', '不申请']) await phone.tap(word)
   for (const [label, text] of [['现场负责人', '王川'], ['职务', '环保负责人'], ['身份证件号码', '11010519491231002X']]) {
     await page.getByLabel(label).click()
@@ -61,7 +61,7 @@ test('phone: a clean visit takes at most 25 taps, and its record says no more th
     await phone.picture(`group-${number}`)
   })
   await phone.picture('clean-facts')
-  await phone.tap('没有发现违法，读全文')
+  await phone.tap('未发现违法，阅读全文')
   const text = (await page.locator('article').innerText()).replace(/\s/g, '')
   await read(phone)
   for (let signed = 0; signed < 3; signed++) {

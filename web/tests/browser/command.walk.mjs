@@ -20,14 +20,14 @@ async function run() {
   await page.locator('text.name', { hasText: '洛南' }).press('Enter')
   // Behind graver matters it is a ring on the map, else a line of the list.
   await page.locator('circle.other, li button', { hasText: target }).dispatchEvent('click')
-  await press(page, '派给他们')
+  await press(page, '派给以上人员')
   await press(page, '确认派出')
   await page.locator('.drill .coming', { hasText: '已派' }).waitFor()
 
   // Hung, it goes on when nobody is signed in.
-  await press(page, '挂屏')
-  await press(page, '确认挂屏')
-  await page.getByText('挂屏至').waitFor()
+  await press(page, '大屏常驻显示')
+  await press(page, '确认常驻显示')
+  await page.getByText('常驻显示至').waitFor()
   const wall = await openWindow({ size: { width: 3840, height: 1080 } })
   await wall.context.addCookies((await context.cookies()).filter(cookie => cookie.name === 'qj_screen'))
   await wall.page.goto(`${base}/screen`)

@@ -82,7 +82,7 @@ async function read() {
 async function enterElsewhere() {
   const lead = await line.desk(staff.lead)
   await visit(lead, '/outside-systems')
-  await lead.getByRole('button', { name: /^本局要录行政处罚案件办理信息系统/ }).click()
+  await lead.getByRole('button', { name: /^本局须录入行政处罚案件办理信息系统/ }).click()
   await fill(lead, '录入时限（工作日）', '7')
   await submit(lead, '保存')
   await picture(lead, 'county/30-systems')
@@ -116,7 +116,7 @@ async function enterElsewhere() {
   await small.close()
   await page.getByLabel('对方系统给的编号').fill('AJ2027000123')
   await press(page, '登记已录入')
-  await page.getByRole('heading', { name: '没有要录入外部系统的事项' }).waitFor()
+  await page.getByRole('heading', { name: '暂无待录入外部系统的事项' }).waitFor()
 }
 
 /** Also after the counted way: manifests come in as the platform exports them, a tolerance is tried, and a hit becomes a clue. */

@@ -66,7 +66,7 @@ async function defineTable() {
     `1,示例捷达汽修厂,${months[0]}-04,4.2,WX001,王示例,13900000000`,
     `2,示例宏运汽修厂,${months[1]}-05,3.8,WX002,李示例,13900000001`,
   ]))
-  await page.getByText('当事人和工单号都相同的是同一条记录').waitFor()
+  await page.getByText('当事人和工单号均相同的视为同一条记录').waitFor()
   await picture(page, 'cross-check/00-own-table')
   await press(page, '保存并导入')
   await stateCoverage(page)
@@ -82,7 +82,7 @@ async function defineTable() {
 async function bring() {
   const page = await desk(staff.lead)
   await visit(page, '/cross-checks')
-  await expectText(page, '还没有比对', '缺表，未比对')
+  await expectText(page, '尚未比对', '缺表，未比对')
   await page.getByRole('link', { name: '导入表格' }).click()
   await page.locator('.import').getByText('用电用水', { exact: true }).click()
   await page.locator('.import input[type=file]').setInputFiles(power)
@@ -96,7 +96,7 @@ async function bring() {
   expect(await page.innerText('main')).not.toContain(workshop.owner)
   await picture(page, 'cross-check/01-hit')
   await visit(page, '/')
-  await expectText(page, '今日核实', '还剩 1 件', '民用电表像工厂')
+  await expectText(page, '今日核实', '剩余 1 件', '民用电表像工厂')
   await picture(page, 'cross-check/01-workbench')
   await visit(page, '/cross-checks')
 }
@@ -180,10 +180,10 @@ async function conclude() {
 async function keep() {
   const page = await desk(staff.lead)
   await page.getByRole('link', { name: '导入表格' }).click()
-  await page.locator('.past li', { hasText: power.name }).getByRole('button', { name: '撤销这次导入' }).click()
+  await page.locator('.past li', { hasText: power.name }).getByRole('button', { name: '撤销本次导入' }).click()
   await page.getByText('将删除 63 行').waitFor()
   await fill(page, '撤销理由', '供电公司将重新导出。')
-  await submit(page, '撤销这次导入')
+  await submit(page, '撤销本次导入')
   await expect(page.locator('.past li', { hasText: power.name })).toContainText('已于', { timeout: patience })
 
   await visit(page, casePath)

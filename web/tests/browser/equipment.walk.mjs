@@ -26,7 +26,7 @@ async function run() {
   await page.locator('.el-dialog:visible').waitFor()
   await fill(page, '故障排除', '读数不归零：在洁净空气中校零')
   await submit(page, '保存')
-  const [file, address] = [new URL(page.url()).pathname, await page.getByLabel('打开扫码看到的档案').getAttribute('href')]
+  const [file, address] = [new URL(page.url()).pathname, await page.getByLabel('打开扫码档案页').getAttribute('href')]
 
   const [{ id: organisationId }] = await (await page.request.get(`${base}/api/equipment/holders`)).json()
   await page.request.post(`${base}/api/equipment`,
@@ -39,14 +39,14 @@ async function run() {
   await page.getByLabel('借用人').click()
   await page.getByRole('option', { name: '秦雪峰' }).click()
   await press(page, '全部借出')
-  await page.getByText('已借出 1 件；1 件没有借出').waitFor()
+  await page.getByText('已借出 1 件；1 件未借出').waitFor()
   await page.getByText('请登记检定后再借出').waitFor()
   await picture(page, 'equipment-lending')
 
   const phone = await openWindow({ size: { width: 390, height: 844 } })
   const counted = phone.page.waitForResponse(/\/scans$/)
   await phone.page.goto(address)
-  await phone.page.getByText('现在测得的数值不能作为证据').waitFor()
+  await phone.page.getByText('当前测得的数值不能作为证据').waitFor()
   await phone.page.getByText('在洁净空气中校零').waitFor()
   await counted
   await phone.page.reload()

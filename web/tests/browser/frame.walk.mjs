@@ -64,7 +64,7 @@ async function waitsForTheServer() {
 async function refusedBinding() {
   const { page, context } = await openWindow()
   await page.route('**/api/session/outside', route => (route.request().method() === 'POST'
-    ? route.fulfill({ status: 401, json: { code: 'outside-unbound', title: '还没有绑定本系统的账号。' } })
+    ? route.fulfill({ status: 401, json: { code: 'outside-unbound', title: '暂无绑定本系统的账号。' } })
     : route.continue()))
   await page.goto(`${base}/sign-in?outside=back`)
   await page.locator('.cards button', { hasText: 'jianguan' }).first().click()

@@ -65,10 +65,10 @@ async function weigh() {
 async function change() {
   const page = await desk('zhifa1')
   await page.getByRole('link', { name: '看比较 ›' }).click()
-  await expectText(page, '新法较轻，应适用新法', '现在所选的依据不能使用')
+  await expectText(page, '新法较轻，应适用新法', '当前所选依据不可用')
   await picture(page, 'laws/3-before')
   await page.getByRole('button', { name: /^适用新法，罚款/ }).click()
-  await expectText(page, '告知书和决定书这样写', '且新的规定处罚较轻', '按相同情节')
+  await expectText(page, '告知书和决定书中的表述', '且新的规定处罚较轻', '按相同情节')
   await settled(page)
   await picture(page, 'laws/4-after')
   const size = page.viewportSize()
@@ -166,7 +166,7 @@ async function assign() {
   await press(page, '修改')
   await press(page, '＋ 登记一份文件')
   await page.getByLabel('分工的文件').fill('《演示市大气污染防治职责分工》（演政发〔2026〕5号）第三条')
-  await expectText(page, '填写施行日期', '以前处罚同一行为的条款')
+  await expectText(page, '填写施行日期', '此前处罚同一行为的条款')
   await picture(page, 'laws/10-assignment')
 }
 

@@ -70,7 +70,7 @@ test('phone: a paper is taken along and left before a witness, and the browser e
   await phone.choosePin()
   await phone.stocked()
   await stockedForOrders(phone)
-  await phone.tap(/带着 [1-9]/)
+  await phone.tap(/已携带 [1-9]/)
   shoot = await camera(folder, phone.page)
   wire.cut()
 
@@ -86,8 +86,8 @@ test('phone: a paper is taken along and left before a witness, and the browser e
   await phone.see('留置送达须有见证人')
   await phone.type('见证人姓名', '张守义')
   await phone.type('见证人的单位和职务', '沙河子村委会主任')
-  await phone.give('拍下文书', shoot.photo())
-  await phone.see('不用这张')
+  await phone.give('拍摄文书', shoot.photo())
+  await phone.see('移除照片')
   await phone.picture('left')
 
   const path = new URL(phone.page.url()).pathname
@@ -102,7 +102,7 @@ test('phone: a paper is taken along and left before a witness, and the browser e
 
 test('phone: a sketch is drawn, changed, read and sealed with the record', async () => {
   await arrive(phone, task)
-  await phone.give('拍两人亮证', shoot.photo())
+  await phone.give('拍摄两人亮证', shoot.photo())
   await atDoor(phone)
   await answer(phone, shoot, '石灰石露天堆放约 200 吨，没有覆盖')
   await phone.tap('现场勘查示意图')
@@ -127,7 +127,7 @@ async function numberAndFormComeFromTheServer(path) {
   await phone.tap('另作一份')
   await phone.type('文号', '演环责改[2027]1号')
   await phone.tap('生成决定书')
-  await phone.see('手填会重号')
+  await phone.see('手工填写会造成重号')
   await phone.picture('order-typed-number')
   await phone.type('文号', '')
   await phone.tap('生成决定书')
@@ -141,7 +141,7 @@ async function refusedHandoverIsShown() {
   await phone.page.goto(`${wire.base}/field/samples/W001`)
   await phone.unlock()
   await phone.page.getByLabel('接收人').fill('司机老王')
-  await phone.tap('不在名录里')
+  await phone.tap('不在名录中')
   await phone.tap('登记交接')
   await phone.tap('有记录未被接收')
   await phone.see('尚无该瓶号的样品')
@@ -171,7 +171,7 @@ test('phone: an order is taken for the party, and all of it reaches the office o
   await phone.tap('登录已过期')
   await phone.signIn('zhifa1')
 
-  await phone.see('没有待传的')
+  await phone.see('已全部上传')
   expect([(await ask('/api/site-orders')).total, (await ask('/api/phone-services')).total]).toEqual([1, 1])
   const order = await orderArrived(ask)
   expect(order).toMatchObject({ state: 'open', doubts: null, receiver: '王川', relation: '负责收件的人，办公室主任' })
@@ -205,7 +205,7 @@ test('phone: a notebook with a damaged note is refused, corrected in a copy, sig
   await phone.page.setViewportSize({ width: 390, height: 844 })
   const id = (await arrive(phone, secondTask)).split('/').pop()
   wire.cut()
-  await phone.give('拍两人亮证', shoot.photo())
+  await phone.give('拍摄两人亮证', shoot.photo())
   await atDoor(phone)
   await answer(phone, shoot, '石灰石露天堆放')
   await conclude(phone, true)
@@ -221,7 +221,7 @@ test('phone: a notebook with a damaged note is refused, corrected in a copy, sig
   await phone.see('损坏')
   await phone.picture('notebook-refused')
   await phone.page.locator('.strip').click()
-  await phone.see('手机里的记录')
+  await phone.see('手机中的记录')
   await phone.picture('notebook-refused-list')
 
   phone.page.once('dialog', dialog => dialog.accept())
@@ -230,7 +230,7 @@ test('phone: a notebook with a damaged note is refused, corrected in a copy, sig
   const copy = new URL(phone.page.url()).pathname.split('/')[3]
   await conclude(phone, true)
   await signAndSeal()
-  await phone.see('证据传完，已有回执')
+  await phone.see('证据已上传，已有回执')
   await ask(`/api/notebooks/${copy}/adopt`, { version: (await ask(`/api/notebooks/${copy}`)).version, reason: '原记录在手机里损坏' })
   expect((await ask(`/api/tasks/${secondTask.id}`)).state).toBe('feedback')
   await phone.page.locator('.strip').click()

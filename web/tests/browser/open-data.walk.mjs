@@ -16,9 +16,9 @@ async function run() {
   if (!/^电子督办-.*\.zip$/.test(name)) faults.push(`the package is called ${name}`)
   await picture(page, 'open-data')
 
-  await page.getByRole('tab', { name: '给程序用的接口' }).click()
+  await page.getByRole('tab', { name: '程序调用接口' }).click()
   await page.getByRole('heading', { name: '排放口数值的变更' }).waitFor()
-  for (const link of await page.getByRole('link', { name: '在浏览器里试一试' }).all())
+  for (const link of await page.getByRole('link', { name: '在浏览器中试用' }).all())
     await page.request.get(base + await link.getAttribute('href'), { failOnStatusCode: true })
   await settled(page)
   faults.push(...await rawText(page), ...await overlaps(page))

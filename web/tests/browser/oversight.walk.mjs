@@ -30,7 +30,7 @@ async function apply() {
   const head = await desk('shanyang')
   await visit(head, '/model-units/apply')
   await fill(head, '建设情况', '业务用房已改造，全员持证上岗。')
-  await press(head, '空着的按满分填入')
+  await press(head, '空白项按满分填入')
   await picture(head, '81-model-unit')
   await submit(head, '申报')
   await expectText(head, '待评审', /在岗执法人员\d+人，持证\d+人/)

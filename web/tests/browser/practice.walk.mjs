@@ -34,7 +34,7 @@ async function run() {
   await submit(page, '保存')
   await picture(page, 'practice-draft')
   await doAct(page, '发布')
-  await page.getByText('已经发布；要修改').waitFor()
+  await page.getByText('已发布；如需修改').waitFor()
   await context.close()
 
   const officer = await openWindow()

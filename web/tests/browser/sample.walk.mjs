@@ -21,7 +21,7 @@ test.afterAll(async () => {
 async function takeSample() {
   const { page } = phone
   await phone.tap('测量、采样')
-  await page.getByLabel('加一项测量').selectOption('noise')
+  await page.getByLabel('添加测量').selectOption('noise')
   await page.getByLabel('执行标准和声环境功能区').selectOption({ index: 1 })
   // The level is within the limit by night too, so that the walk does not depend on the hour.
   for (const [label, text] of [['等效声级', '38.4'], ['测前校准', '93.8'], ['测后校准', '93.9'], ['背景值', '25'], ['风速', '1.5']]) await phone.type(label, text)
@@ -35,15 +35,15 @@ async function takeSample() {
   }
   await page.getByLabel('样品编号').evaluate(box => box.closest('section').scrollIntoView())
   await phone.picture('sample-bottle')
-  await phone.tap('好了')
+  await phone.tap('完成')
 }
 
 async function visitAndSeal() {
   const { page } = phone
   const shoot = await camera(folder, page)
   await phone.tap('检查要点')
-  await phone.tap('我到了，开始检查')
-  await phone.give('拍两人亮证', shoot.photo())
+  await phone.tap('已到达，开始检查')
+  await phone.give('拍摄两人亮证', shoot.photo())
   await page.getByText('两部手机互相扫码').waitFor({ state: 'detached' })
   await atDoor(phone)
   await checkGroups(phone, async number => {

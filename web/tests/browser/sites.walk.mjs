@@ -30,7 +30,7 @@ async function run() {
     await send(`sites/${id}/values`, { period: 'sample', rows: [{ at: `${day}T09:00:00+08:00`, values }] })
   await page.reload()
   await press(page, '接口')
-  await press(page, '审核这个时段', { within: page.locator('.el-drawer.open') })
+  await press(page, '审核该时段', { within: page.locator('.el-drawer.open') })
   await page.locator('.el-drawer.open').waitFor({ state: 'hidden' })
   await fill(page, '理由', '电极未校准')
   await submit(page, '判为无效')

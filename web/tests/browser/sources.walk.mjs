@@ -15,7 +15,7 @@ async function pastDay() {
   await openRow(page, '/sources', firm.name, firm.name)
   const yesterday = new Date(Date.parse(today()) - 86_400_000).toISOString().slice(0, 10)
   await visit(page, `/sources/${firm.id}?on=${yesterday}`)
-  await expectText(page, firm.name, '24:00 的档案，之后的变化不显示')
+  await expectText(page, firm.name, '24:00 的档案，不含此后的变化')
   await picture(page, '41-past-day')
   await press(page, '回到现在')
   await expectText(page, '信用和风险', '联系人')
@@ -32,10 +32,10 @@ async function faultyList() {
   await expectText(page, '退回 1 行', '123')
   await picture(page, '42-faulty-list')
   await press(page, '导入 1 行')
-  await expectText(page, '撤销这次导入')
-  await press(page, '撤销这次导入')
+  await expectText(page, '撤销本次导入')
+  await press(page, '撤销本次导入')
   await fill(page, '撤销理由', '导错了清单')
-  await submit(page, '撤销这次导入')
+  await submit(page, '撤销本次导入')
   const left = await ask(page, `/api/sources?q=${encodeURIComponent('演示导入')}`)
   if (left.total !== 0) throw new Error(`${left.total} enterprises of the list are left`)
 }
@@ -53,7 +53,7 @@ async function doubled() {
   await press(page, '新增企业')
   await fill(page, '企业名称', '演示重复建材股份有限公司')
   await page.keyboard.press('Tab')
-  await page.locator('.alike', { hasText: '已经登记' }).waitFor()
+  await page.locator('.alike', { hasText: '已登记' }).waitFor()
 
   await visit(page, '/sources/doubles')
   await page.getByRole('button', { name: '并入“演示重复建材' }).click()
@@ -61,10 +61,10 @@ async function doubled() {
   await submit(page, '合并')
   const [kept] = (await ask(page, `/api/sources?q=${encodeURIComponent('演示重复建材')}`)).items
   await visit(page, `/sources/${two.find(one => one.id !== kept.id).id}`)
-  await expectText(page, '这份档案已经并入另一家')
+  await expectText(page, '该档案已并入其他企业')
   if (await page.locator('main').getByRole('button', { name: '更多' }).count()) throw new Error('a merged file can still be changed')
   await picture(page, '45-merged')
-  await page.getByRole('link', { name: '这份档案已经并入另一家' }).click()
+  await page.getByRole('link', { name: '该档案已并入其他企业' }).click()
   await page.waitForURL(`**/sources/${kept.id}`)
 }
 

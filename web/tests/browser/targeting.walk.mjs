@@ -14,7 +14,7 @@ async function list() {
   await press(lead, '生成检查名单')
   await fill(lead, '检查家数', '3')
   await submit(lead, '生成名单')
-  await expectText(lead, '随机抽取', '刚才按种子重新抽取，结果相同')
+  await expectText(lead, '随机抽取', '已按种子重新抽取，结果一致')
   await picture(lead, '79-target-list')
   await take(lead, `/api${new URL(lead.url()).pathname}`, 'void', { reason: '另行安排' })
 }
@@ -26,7 +26,7 @@ async function tune() {
   await expectText(supervisor, '恒值 0.6 → 0.55')
   await supervisor.getByRole('spinbutton', { name: '废气小时数' }).fill('8')
   await press(supervisor, '重新核查')
-  await expectText(supervisor, '恒值的废气小时数 6 → 8', '只复算一部分命中')
+  await expectText(supervisor, '恒值的废气小时数 6 → 8', '仅复算部分命中')
   await press(supervisor, '起草调整')
   await submit(supervisor, '起草')
   await expectText(supervisor, '“恒值”的权重由0.6改为0.55', '废气小时数由6改为8')

@@ -56,7 +56,7 @@ async function orderToCertificate() {
   await county.locator('.el-message-box:visible').waitFor()
   await press(county, '开始答题')
   await county.getByLabel('B. 校准').check()
-  await expectText(county, '已答 1 / 2 题，都已保存')
+  await expectText(county, '已答 1 / 2 题，均已保存')
   await county.route('**/answers/*', route => route.abort())
   await county.locator('textarea').fill('先查堰槽。')
   await county.locator('textarea').blur()

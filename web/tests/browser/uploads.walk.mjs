@@ -20,14 +20,14 @@ async function run() {
   await line.send('Network.emulateNetworkConditions', slow)
   await page.locator('.file-upload input[type=file]').setInputFiles(photo)
   const send = page.getByRole('button', { name: '提交反馈', exact: true })
-  await page.getByText('1 个文件还在上传').waitFor({ timeout: 5_000 })
+  await page.getByText('1 个文件正在上传').waitFor({ timeout: 5_000 })
   if (await send.isEnabled()) faults.push('提交反馈 can be pressed while the photo is on its way')
   await send.scrollIntoViewIfNeeded()
   await picture(page, 'upload-under-way')
 
   // Closing the page's tab asks; staying loses nothing.
   await page.locator('.page-tabs .tab.front button').click()
-  await page.locator('.el-message-box').getByText('1 个文件还在上传').waitFor({ timeout: 5_000 })
+  await page.locator('.el-message-box').getByText('1 个文件正在上传').waitFor({ timeout: 5_000 })
   await picture(page, 'upload-closing')
   await page.locator('.el-message-box').getByRole('button', { name: '取消' }).click()
 

@@ -23,7 +23,7 @@ async function overCap() {
   await press(lead, '发起任务')
   // The visits that used up the cap are still to be made, so the page offers to join them.
   await lead.getByRole('button', { name: '仍然登记' }).click()
-  await lead.getByText('这家企业当年已安排检查').waitFor()
+  await lead.getByText('该企业当年已安排检查').waitFor()
   await send()
   const refused = await submit(lead, '派发').catch(fault => fault.message)
   if (!refused?.includes('请申请超频次检查')) throw new Error(`past the cap: ${refused}`)
@@ -52,7 +52,7 @@ async function signTogether() {
   await expect(head.locator('main .el-checkbox.is-checked')).toHaveCount(0)
   const count = await routine.count()
   for (const row of await routine.all()) await row.locator('.el-checkbox').click()
-  await head.getByRole('region', { name: '一次签批' }).getByLabel('口令').fill(password)
+  await head.getByRole('region', { name: '一次签批' }).getByLabel('密码').fill(password)
   await picture(head, '55-sign-together')
   await head.getByRole('button', { name: `批准并签名（${count} 件）` }).click()
   await expect(routine).toHaveCount(0)

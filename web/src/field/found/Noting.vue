@@ -42,14 +42,14 @@ function pickSource(source: Source | undefined) {
 }
 
 function abandon() {
-  if (confirm('放弃这次记录？不会登记线索，已经记下的仍会传给服务器留存。')) void run(() => book.add(() => ({ closed: true, abandoned: '记录人放弃' })))
+  if (confirm('放弃本次记录？放弃后不登记线索，已记录的内容仍将上传至服务器留存。')) void run(() => book.add(() => ({ closed: true, abandoned: '记录人放弃' })))
 }
 
 // On some phones, tapping a button does not blur the focused field, and the last words typed must be saved first.
 const finish = (action: () => Promise<unknown>) => run(async () => {
   (document.activeElement as HTMLElement | null)?.blur()
   await nextTick()
-  if (storing.size > 0) throw new Hindrance('照片或录像还在存，请稍等再点。')
+  if (storing.size > 0) throw new Hindrance('照片或录像正在保存，请稍后再试。')
   await action()
 })
 
@@ -61,45 +61,45 @@ const inspect = () => finish(async () => {
 
 <template>
   <Screen title="现场发现" back="/" white>
-    <template #aside><span v-if="isSaved" class="hint">已存进手机</span></template>
+    <template #aside><span v-if="isSaved" class="hint">已存入手机</span></template>
     <Where :book="book" @pick="pickSource" />
     <section class="pad">
       <Unfinished v-for="row in unfinished" :key="row.id" :book="book" :row="row" />
       <div class="shots">
         <RouterLink v-for="(one, at) in book.visit.exhibits" :key="one.fileId" :to="`/visits/${book.id}/evidence/${one.fileId}`" class="shot"
-          :aria-label="`看第 ${at + 1} 份`">
-          <Glimpse :book="book" :exhibit="one" /><b v-if="one.left">不用</b>
+          :aria-label="`查看第 ${at + 1} 份`">
+          <Glimpse :book="book" :exhibit="one" /><b v-if="one.left">不填入</b>
         </RouterLink>
         <Capture :book="book" medium="photo" word="拍照" subject="现场" proves="发现时的现场情况" @stored="noteChange({})" />
         <Capture :book="book" medium="film" word="录像" subject="现场" proves="发现时的现场情况" @stored="noteChange({})" />
       </div>
-      <h3>看到什么</h3>
+      <h3>问题类别</h3>
       <div class="chips">
         <button v-for="{ code, name } in area?.elements" :key="code" type="button" class="chip" :aria-pressed="sighting.element === code"
           @click="noteChange({ element: code })">{{ name }}</button>
       </div>
-      <Entry label="看到的情况" :value="sighting.matter" :lines="2" :save="matter => note(book, { matter })" placeholder="什么东西，多少，排到哪里" />
+      <Entry label="看到的情况" :value="sighting.matter" :lines="2" :save="matter => note(book, { matter })" placeholder="污染物或物品、数量、去向" />
     </section>
     <section class="pad">
-      <h3>是谁的</h3>
+      <h3>当事人</h3>
       <PartyEntries :party="content" :save="change => note(book, {}, change)">
         <div v-if="similarSources.length" class="rows card">
           <button v-for="one in similarSources" :key="one.id" type="button" class="row" @click="pickSource(one)">
-            <span class="grow">{{ one.name }}<span class="hint">已经登记</span></span><b class="good">是这家</b>
+            <span class="grow">{{ one.name }}<span class="hint">已登记</span></span><b class="good">选择该单位</b>
           </button>
         </div>
       </PartyEntries>
       <Capture v-if="!reportsOnly && content.partyForm !== 'naturalPerson'" :book="book" medium="photo" word="拍执照" subject="营业执照" proves="当事人的名称和登记情况" />
     </section>
     <section v-if="me" ref="crew" class="pad">
-      <h3>要当场做笔录的</h3>
+      <h3>当场制作笔录</h3>
       <label class="field">同行的执法人员
         <select v-model="secondId">
-          <option value="">没有，只有我一人</option>
+          <option value="">无，仅本人</option>
           <option v-for="one in colleagues()" :key="one.personId" :value="one.personId">{{ one.name }}（{{ one.unit }}）</option>
         </select>
       </label>
-      <p class="hint">情况紧急才能先查，联网后自动报局领导补办审批。不能等的原因：</p>
+      <p class="hint">仅情况紧急时可先行检查，联网后自动报局领导补办审批。紧急原因：</p>
       <div class="chips">
         <button v-for="urgency in urgencies" :key="urgency" type="button" class="chip" :aria-pressed="sighting.urgency === urgency"
           @click="noteChange({ urgency })">
@@ -107,13 +107,13 @@ const inspect = () => finish(async () => {
         </button>
       </div>
     </section>
-    <p v-else-if="!reportsOnly" class="pad hint">手机里没有您今天有效的执法证，只能存线索。</p>
-    <p v-if="isSaved" class="pad"><button type="button" class="plain" @click="abandon">看错了，放弃这次记录</button></p>
+    <p v-else-if="!reportsOnly" class="pad hint">手机中无您今日有效的执法证，只能保存线索。</p>
+    <p v-if="isSaved" class="pad"><button type="button" class="plain" @click="abandon">放弃本次记录</button></p>
     <template #actions>
       <button type="button" class="button" :class="{ filled: !me }" :disabled="busy" @click="finish(() => keepAsClue(book))">
         {{ reportsOnly ? '上报' : '只存线索' }}
       </button>
-      <button v-if="me" type="button" class="button filled" :disabled="busy" @click="inspect">现在做笔录<Icon name="onward" /></button>
+      <button v-if="me" type="button" class="button filled" :disabled="busy" @click="inspect">立即制作笔录<Icon name="onward" /></button>
     </template>
   </Screen>
 </template>

@@ -16,14 +16,14 @@ const chooseOfficer = (card: typeof otherOfficers[number]) => run(() => correctS
 <template>
   <Screen title="更正同行的人" :back="back">
     <div class="pad">
-      <p>现在记的是{{ book.colleague.name }}。请选从检查开始就在场的那一位，再确认一次到场。</p>
-      <p class="hint">检查中途才换人的，请作废这次记录，重新亮证检查。</p>
+      <p>当前记录为{{ book.colleague.name }}。请选择从检查开始即在场的人员，并重新确认到场。</p>
+      <p class="hint">如在检查中途更换人员，请作废本次记录，重新亮证检查。</p>
       <div v-if="otherOfficers.length" class="rows card">
         <button v-for="one in otherOfficers" :key="one.personId" type="button" class="row" :disabled="busy" @click="chooseOfficer(one)">
           <span class="grow"><b>{{ one.name }}</b><span class="hint">{{ one.unit }}，{{ one.certificate }}</span></span>
         </button>
       </div>
-      <p v-else class="note">手机里的名册上没有别的持证人员。请联网后在任务页点“更新”。</p>
+      <p v-else class="note">本机名册中无其他持证人员。请联网后在任务页点击“更新”。</p>
     </div>
   </Screen>
 </template>

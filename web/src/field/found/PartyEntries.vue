@@ -37,19 +37,19 @@ function takeLicence({ form, name, creditCode, representative, address }: Licenc
   <ReadLicence v-if="!reportsOnly && party.partyForm !== 'naturalPerson'" :take="takeLicence">
     <template #button="{ choose, busy }"><button type="button" class="plain" :disabled="busy" @click="choose">拍照识别营业执照</button></template>
   </ReadLicence>
-  <Entry :label="kind?.name ?? (place === undefined ? '名称（知道的话）' : '名称或者姓名')" :value="party.partyName" :save="partyName => save({ partyName })" />
+  <Entry :label="kind?.name ?? (place === undefined ? '名称（选填）' : '名称或姓名')" :value="party.partyName" :save="partyName => save({ partyName })" />
   <slot />
   <template v-if="kind && !reportsOnly">
     <template v-if="kind.representative">
       <Entry :label="kind.representative" :value="party.legalRepresentative" :save="legalRepresentative => save({ legalRepresentative })" />
       <Entry label="统一社会信用代码" :value="party.creditCode" :save="typed => save({ creditCode: normaliseCode(typed) })" />
-      <b v-if="isWrongCode(party.creditCode)" class="bad">信用代码不对，请对照营业执照核对。</b>
+      <b v-if="isWrongCode(party.creditCode)" class="bad">信用代码不正确，请对照营业执照核对。</b>
     </template>
     <Entry v-if="kind.identity" :label="kind.identity" :value="party.partyIdentity" :save="typed => save({ partyIdentity: normaliseCode(typed) || null })" />
     <b v-if="isMistyped(party.partyIdentity ?? '')" class="bad">身份证号码校验不对，请对照证件核对。</b>
     <Entry :label="kind.address" :value="party.partyAddress" :save="partyAddress => save({ partyAddress })" />
     <button v-if="place && !party.partyAddress" type="button" class="plain" @click="save({ partyAddress: place }).catch(complain)">
-      {{ kind.address }}就是这里
+      {{ kind.address }}即当前地点
     </button>
   </template>
 </template>

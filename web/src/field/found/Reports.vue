@@ -15,14 +15,14 @@ findPlace()
 <template>
   <Screen>
     <div class="pad">
-      <h2>看到问题，拍下来上报</h2>
-      <RouterLink v-if="online && signedOut" to="/outbox" class="note">登录已过期，记下的还没有上报。点这里重新登录。</RouterLink>
-      <p class="hint">没有信号也能记，有信号时打开本应用就会上报。不要进厂检查，那须由执法人员来做。</p>
+      <h2>发现问题，拍照上报</h2>
+      <RouterLink v-if="online && signedOut" to="/outbox" class="note">登录已过期，记录尚未上报。点击此处重新登录。</RouterLink>
+      <p class="hint">无信号时也可记录，有信号时打开本应用即自动上报。请勿进厂检查，入企检查须由执法人员实施。</p>
       <Sightings open />
       <Sightings />
-      <a v-if="online" href="/grids" class="plain">网格巡查：我的网格和该巡查的日期</a>
-      <a v-if="online" href="/clues" class="plain">我报过的线索和办理结果</a>
-      <p v-if="area" class="with-icon hint"><Icon name="check" />资料在手机里，{{ shortText(area.madeAt) }} 更新</p>
+      <a v-if="online" href="/grids" class="plain">网格巡查：我的网格和应巡查日期</a>
+      <a v-if="online" href="/clues" class="plain">我上报的线索和办理结果</a>
+      <p v-if="area" class="with-icon hint"><Icon name="check" />资料已存入手机，{{ shortText(area.madeAt) }} 更新</p>
     </div>
     <template #actions><FoundButton class="filled" /></template>
   </Screen>

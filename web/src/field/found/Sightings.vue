@@ -18,7 +18,7 @@ onMounted(() => askAgain(rows.value.filter(row => row.standing?.sighting?.state 
     <RouterLink v-for="row in rows" :key="row.id" :to="`/found/${row.id}`" class="row">
       <span class="grow">
         <b>{{ nameOf(row) }}</b>
-        <span :class="isEnded(row) ? 'hint' : 'near'">{{ shortText(row.begunAt) }}，{{ isEnded(row) ? outcomeOf(row) : '没有记完，点这里接着记' }}</span>
+        <span :class="isEnded(row) ? 'hint' : 'near'">{{ shortText(row.begunAt) }}，{{ isEnded(row) ? outcomeOf(row) : '记录未填完，点击继续' }}</span>
       </span>
       <Icon name="next" :size="18" />
     </RouterLink>

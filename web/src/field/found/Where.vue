@@ -20,10 +20,10 @@ const hasMoved = computed(() => !!here.value && (!point.value || metres(point.va
 
 const headline = computed(() => {
   if (pickedSource.value) return pickedSource.value.name
-  if (!area.value) return '污染源名单还没有下载'
-  return !point.value ? '还没有定位' : nearSources.value.length > 0 ? `附近有 ${nearSources.value.length} 家已登记` : '附近没有登记的污染源'
+  if (!area.value) return '污染源名单尚未下载'
+  return !point.value ? '尚未定位' : nearSources.value.length > 0 ? `附近有 ${nearSources.value.length} 家已登记` : '附近无已登记的污染源'
 })
-const positionText = computed(() => !point.value ? '没有定位也能记，请把地点写清楚' : `已定位，误差 ${Math.round(book.visit.content.accuracy ?? here.value?.accuracy ?? 0)} 米`
+const positionText = computed(() => !point.value ? '未定位也可记录，请填写详细地点' : `已定位，误差 ${Math.round(book.visit.content.accuracy ?? here.value?.accuracy ?? 0)} 米`
   + (nearSources.value.length === 0 && sortedSources.value[0] ? `；最近一家在 ${distanceText(sortedSources.value[0].away)}外` : ''))
 const chooseCounty = (event: Event) => note(book, { division: (event.target as HTMLSelectElement).value }).catch(complain)
 </script>
@@ -33,12 +33,12 @@ const chooseCounty = (event: Event) => note(book, { division: (event.target as H
     <h2>{{ headline }}</h2>
     <p class="line hint">
       {{ positionText }}
-      <button v-if="pickedSource" type="button" class="plain" @click="$emit('pick', undefined)">不是这家</button>
-      <button v-else-if="hasMoved" type="button" class="plain" @click="note(book, { division: '' }, position()).catch(complain)">改用现在的位置</button>
+      <button v-if="pickedSource" type="button" class="plain" @click="$emit('pick', undefined)">不是该单位</button>
+      <button v-else-if="hasMoved" type="button" class="plain" @click="note(book, { division: '' }, position()).catch(complain)">改用当前位置</button>
     </p>
     <div v-if="!pickedSource && nearSources.length" class="rows card">
       <button v-for="{ source, away } in nearSources.slice(0, 5)" :key="source.id" type="button" class="row" @click="$emit('pick', source)">
-        <span class="grow">{{ source.name }}<span class="hint">{{ distanceText(away) }}</span></span><b class="good">是这家</b>
+        <span class="grow">{{ source.name }}<span class="hint">{{ distanceText(away) }}</span></span><b class="good">选择该单位</b>
       </button>
     </div>
     <div class="pair">
@@ -48,7 +48,7 @@ const chooseCounty = (event: Event) => note(book, { division: (event.target as H
           <option v-for="one in area.counties" :key="one.code" :value="one.code">{{ one.name }}</option>
         </select>
       </label>
-      <Entry label="地点" :value="book.visit.content.place" :save="place => note(book, {}, { place })" placeholder="哪个村、哪条路" />
+      <Entry label="地点" :value="book.visit.content.place" :save="place => note(book, {}, { place })" placeholder="村名、路名" />
     </div>
   </section>
 </template>

@@ -6,7 +6,7 @@ export type Party = Pick<Content, 'partyForm' | 'partyName' | 'creditCode' | 'le
 export const partyKinds = {
   legalPerson: { word: '法人', name: '单位名称', representative: '法定代表人', identity: '', address: '住所' },
   otherOrganisation: { word: '其他组织', name: '单位名称', representative: '负责人', identity: '', address: '住所' },
-  individualBusiness: { word: '个体工商户', name: '字号（没有的写经营者姓名）', representative: '经营者', identity: '经营者身份证件号码', address: '经营场所' },
+  individualBusiness: { word: '个体工商户', name: '字号（无字号时填写经营者姓名）', representative: '经营者', identity: '经营者身份证件号码', address: '经营场所' },
   naturalPerson: { word: '自然人', name: '姓名', representative: '', identity: '本人身份证件号码', address: '住址' },
 }
 

@@ -61,7 +61,7 @@ export async function beginSighting() {
 /** The notebook of the second officer, who has scanned the code of the first. */
 export async function joinSighting(writerId: string, personId: string) {
   const [first, me] = [cards().find(card => card.personId === personId), ownCard()]
-  if (!first || !me) throw new Hindrance('手机里的名册上没有你们两人今天有效的执法证。请在同事的手机上拍两人亮证。')
+  if (!first || !me) throw new Hindrance('本机名册中无两名人员今日有效的执法证。请在同事的手机上拍摄两人亮证照片。')
   return startNotebook(newId(), await settingOf(writerId, [first, me]), false, { arrival: { form: null } })
 }
 
@@ -83,11 +83,11 @@ export const note = (book: Notebook, seen: Partial<Seen>, write: Partial<Content
 /** A message saying what a clue still lacks; undefined when it is complete. */
 export function lackOfClue(visit: Visit) {
   const { content, sighted } = visit
-  if (!content.place) return '请写明地点，让别人找得到。'
+  if (!content.place) return '请填写详细地点，以便查找。'
   if (!sighted!.division && area.value?.counties.length) return '请选择区县。'
-  if (!sighted!.matter && listed(visit).length === 0) return '请拍一张照片，或者写一句看到了什么。'
-  if (isWrongCode(content.creditCode)) return '信用代码不对，请对照营业执照改正，或者先空着。'
-  return isMistyped(content.partyIdentity ?? '') ? '身份证号码校验不对，请对照证件改正，或者先空着。' : undefined
+  if (!sighted!.matter && listed(visit).length === 0) return '请拍摄照片或简要描述现场情况。'
+  if (isWrongCode(content.creditCode)) return '信用代码不正确，请对照营业执照改正，或暂不填写。'
+  return isMistyped(content.partyIdentity ?? '') ? '身份证号码不正确，请对照证件改正，或暂不填写。' : undefined
 }
 
 async function finaliseSighting(book: Notebook, crew: Card[]) {
@@ -110,9 +110,9 @@ export async function keepAsClue(book: Notebook) {
 export async function inspectNow(book: Notebook, secondId: string) {
   await book.settled()
   const [me, second, { matter, urgency }] = [ownCard(), cards().find(card => card.personId === secondId), book.visit.sighted!]
-  if (!matter) throw new Hindrance('请先写一句看到了什么。')
-  if (!me || !second) throw new Hindrance('做笔录须有两名持证的执法人员，请选择同行的人。一个人的，请只存线索。')
-  if (!urgency) throw new Hindrance('没有批准就检查，须是情况紧急。请选择不能等的原因；可以等的，请只存线索。')
+  if (!matter) throw new Hindrance('请先简要描述现场情况。')
+  if (!me || !second) throw new Hindrance('制作笔录须有两名持证执法人员，请选择同行人员；如仅有一人，请只保存线索。')
+  if (!urgency) throw new Hindrance('仅情况紧急时可未经批准先行检查。请选择紧急原因；如不紧急，请只保存线索。')
   await finaliseSighting(book, [me, second])
   await book.add(() => ({
     arrival: { form: null },

@@ -39,18 +39,18 @@ function linesOf({ article }: Hit) {
     <template #aside><RouterLink to="/law/calculators" class="plain">计算器</RouterLink></template>
     <template #below>
       <div class="field ask">
-        <input v-model="query" type="search" enterkeyhint="search" aria-label="查法规和限值" placeholder="问一句话，或“处罚法第42条”">
+        <input v-model="query" type="search" enterkeyhint="search" aria-label="查法规和限值" placeholder="输入问题，或“处罚法第42条”">
       </div>
     </template>
     <NoHandbook v-if="!handbook" />
     <LawShelf v-else-if="!results" :handbook="handbook" />
     <div v-else class="pad">
       <p v-if="results.absent.length" class="note">
-        {{ results.how === 'cited' ? '' : '相关案由的处罚依据中，' }}手机里没有收录{{ results.absent.join('、') }}。请核对名称和条号，或查官方文本。
+        {{ results.how === 'cited' ? '' : '相关案由的处罚依据中，' }}手机中未收录{{ results.absent.join('、') }}。请核对名称和条号，或查阅官方文本。
       </p>
-      <p v-else-if="!results.hits.length" class="note">收录的条文和限值里没有找到。没有收录的法规查不到，不等于没有规定。</p>
+      <p v-else-if="!results.hits.length" class="note">已收录的条文和限值中未找到。未收录的法规无法检索，不代表没有规定。</p>
       <p v-else-if="results.how !== 'cited'" class="hint" role="status">
-        {{ results.how === 'whole' ? `找到 ${results.hits.length} 条` : '没有全部相符的，下面是部分相符的' }}
+        {{ results.how === 'whole' ? `找到 ${results.hits.length} 条` : '未找到完全相符的条文，以下为部分相符的结果' }}
       </p>
       <article v-for="(hit, at) in results.hits.slice(0, shownCount)" :key="at" class="card">
         <RouterLink :to="{ path: pathOf(hit.text), query: { at: hit.text.articles.indexOf(hit.article) } }" class="line head">
@@ -62,7 +62,7 @@ function linesOf({ article }: Hit) {
         <ArticleText :paragraphs="linesOf(hit)" :words="results.words" />
         <p v-if="hit.text.trust === 'memory'" class="near">{{ trustWords.memory }}</p>
       </article>
-      <button v-if="results.hits.length > shownCount" type="button" class="button" @click="shownCount += pageSize">再看更多</button>
+      <button v-if="results.hits.length > shownCount" type="button" class="button" @click="shownCount += pageSize">查看更多</button>
     </div>
   </Screen>
 </template>

@@ -18,7 +18,7 @@ defineProps<{ handbook: Handbook }>()
         <Icon name="next" />
       </RouterLink>
     </div>
-    <p class="note">地方性法规等其他法规由法制审核在电脑上的“法规全文”页导入，手机联网后自动收录。标准只有部分限值，没有正文。</p>
+    <p class="note">地方性法规等其他法规由法制审核在电脑上的“法规全文”页导入，手机联网后自动收录。标准仅收录部分限值，不含正文。</p>
     <p class="hint">条例、办法与生态环境法典不一致的，以法典为准。</p>
     <h3>排放限值和入罪情形</h3>
     <div class="rows card">

@@ -21,7 +21,7 @@ watch(body, shown => requestAnimationFrame(() => shown?.querySelector('.asked')?
   <Screen :title="text?.id ?? '法规'" :back="previousPath?.startsWith('/law') ? previousPath : '/law'" white>
     <template #below><p v-if="text && notInForce(text)" class="note bad"><b>{{ notInForce(text) }}</b></p></template>
     <NoHandbook v-if="!handbook" />
-    <div v-else-if="!text" class="pad"><p class="note">手机里没有收录这个文本，请返回重新查找。</p></div>
+    <div v-else-if="!text" class="pad"><p class="note">手机中未收录该文本，请返回重新查找。</p></div>
     <div v-else ref="body" class="pad">
       <h2>{{ text.title }}{{ text.whole ? '' : '（节选）' }}</h2>
       <p v-if="text.repealedBy && notInForce(text)" class="note">废止依据：{{ text.repealedBy }}。此前发生的行为仍可能适用。</p>

@@ -29,7 +29,7 @@ watch([stage, online, signedOut], async () => {
   if (freshEdition?.content) await keep('handbook', freshEdition)
 }, { immediate: true })
 
-export const trustWords = { 'text': '已核对原文', 'second-hand': '转引，未核对官方原文', 'memory': '待核对原文，使用前请查阅' }
+export const trustWords = { 'text': '已核对原文', 'second-hand': '引自二手资料，未核对官方原文', 'memory': '待核对原文，使用前请查阅' }
 
 export const pathOf = (text: Statute) => `/law/texts/${encodeURIComponent(text.id)}/${text.inForceFrom}`
 

@@ -38,5 +38,5 @@ export function judgeNoise(measured: string, hour: number, conditions: Condition
     ? { outcome, result, stated: `噪声修正后为 ${level} dB(A)，排放的噪声超过${isNight ? '夜间' : '昼间'}限值 ${limit} dB(A)` }
     : (isNight ? judgePeak(conditions, zone) : undefined) ?? { outcome: outcome === 'kept' ? 'kept' : 'open', result }
   const isComplete = [conditions.calibratedBefore, conditions.calibratedAfter, conditions.windSpeed].every(isNumber)
-  return verdict.outcome === 'passed' && !isComplete ? { outcome: 'open', result: '高于限值。请填写前后校准值和风速，才能认定超标' } : verdict
+  return verdict.outcome === 'passed' && !isComplete ? { outcome: 'open', result: '高于限值。请填写前后校准值和风速，之后方可认定超标' } : verdict
 }

@@ -41,7 +41,7 @@ export function multiple(value: Typed, limit: Typed, decimals = usual.decimals):
 function compareWithLimit(value: Exact, limit: string, decimals: number, places?: number): Reckoning {
   const ends = limit.normalize('NFKC').split(/[-~—–至]+/).map(exact)
   const [low, high] = ends.length === 2 ? ends : [undefined, ends[0]]
-  if (!high || ends.length > 2 || ends.includes(undefined) || (low && above(low, high))) return invalidInput('限值请填一个数，或 6-9 这样的范围')
+  if (!high || ends.length > 2 || ends.includes(undefined) || (low && above(low, high))) return invalidInput('限值请填写数值或范围（如 6-9）')
   // Shows all decimal places when rounding would hide which side of the limit the value is on.
   const valueText = ends.some(end => shown(end!) === shown(value, places)) ? shown(value) : shown(value, places)
   if (low) {
@@ -49,7 +49,7 @@ function compareWithLimit(value: Exact, limit: string, decimals: number, places?
     const working = [`${valueText} ${outside ? '不在' : '在'} ${shown(low)}～${shown(high)} 之内（含两端）`, 'pH 不计算超标倍数']
     return { outcome: outside ? 'passed' : 'kept', result: outside ? '超标' : '达标', working }
   }
-  if (!above(value, high)) return { outcome: 'kept', result: '达标', working: [`${valueText} ≤ ${shown(high)}，等于限值也是达标`] }
+  if (!above(value, high)) return { outcome: 'kept', result: '达标', working: [`${valueText} ≤ ${shown(high)}，等于限值视为达标`] }
   const [excess, comparison] = [multipleOf(value, high, decimals), `${valueText} > ${shown(high)}`]
   if (excess === undefined) return { outcome: 'passed', result: '超标', working: [comparison, '限值为 0，不计算超标倍数'] }
   const working = [comparison, `${valueText} ÷ ${shown(high)} − 1 = ${excess}`, `保留 ${decimals} 位小数，四舍六入五成双`]
@@ -58,13 +58,13 @@ function compareWithLimit(value: Exact, limit: string, decimals: number, places?
 
 export function exceedance(value: string, limit: string, decimals: number): Reckoning {
   const reading = exact(value)
-  return reading ? compareWithLimit(reading, limit, decimals) : invalidInput('监测值请只填数字')
+  return reading ? compareWithLimit(reading, limit, decimals) : invalidInput('监测值请填写数字')
 }
 
 /** The conversion, and where a limit is given the verdict on its unrounded result. */
 export function conversion(asked: Record<'measured' | 'oxygen' | 'reference' | 'limit', string>, rule: Oxygen, decimals: number): Reckoning {
   const numbers = [asked.measured, asked.oxygen, asked.reference].map(exact)
-  if (numbers.includes(undefined)) return invalidInput('浓度和氧含量请只填数字')
+  if (numbers.includes(undefined)) return invalidInput('浓度和氧含量请填写数字')
   const value = convert(asked.measured, asked.oxygen, asked.reference, rule)
   if (!value) return invalidInput(`氧含量达到 ${rule.undefinedFrom}%，接近空气，不能折算`)
   const [measured, oxygen, reference] = numbers.map(each => shown(each!))

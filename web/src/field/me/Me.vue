@@ -30,12 +30,12 @@ const { busy, run } = useBusy()
 const checks = computed((): [boolean, string][] => {
   const clockOff = Math.abs(offset.value ?? Infinity) > (pack.value?.rules.clockSeconds ?? 60) * 1000
   return [
-    [installed.value, installed.value ? '没有信号也能打开' : '应用尚未存进手机，离线打不开。请联网等一会儿；一直这样的，手机尚未信任本站的证书'],
-    [onHomeScreen(), onHomeScreen() ? '已添加到主屏幕' : '尚未添加到主屏幕，久不打开数据可能被清除'],
-    [isPersistent.value, isPersistent.value ? '空间紧张时浏览器不会清除记录' : '浏览器没有答应长期保留数据，空间紧张时可能清除，请尽早联网传完'],
-    [(room.value ?? 0) > little, room.value === undefined ? '浏览器不告诉还剩多少空间' : `还能存约 ${sizeText(room.value)}`],
-    [!clockOff, !clockOff ? '时钟准确' : offset.value === null ? '时钟被调过，联网后自动校正' : `时钟${offset.value > 0 ? '慢' : '快'} ${spanText(offset.value)}，记录已按服务器校正`],
-    [vault.value?.lock.way === 'passkey', vault.value?.lock.way === 'passkey' ? '资料用指纹或面容加密' : '资料用解锁口令加密，不如指纹安全'],
+    [installed.value, installed.value ? '可离线打开' : '应用尚未存入手机，离线时无法打开。请联网后稍候；如持续出现，说明手机尚未信任本站证书'],
+    [onHomeScreen(), onHomeScreen() ? '已添加到主屏幕' : '尚未添加到主屏幕，长期不打开，数据可能被清除'],
+    [isPersistent.value, isPersistent.value ? '空间紧张时浏览器不会清除记录' : '浏览器未允许长期保留数据，空间紧张时可能清除，请尽早联网上传'],
+    [(room.value ?? 0) > little, room.value === undefined ? '浏览器未提供剩余空间信息' : `剩余空间约 ${sizeText(room.value)}`],
+    [!clockOff, !clockOff ? '时钟准确' : offset.value === null ? '时钟曾被调整，联网后自动校正' : `时钟${offset.value > 0 ? '慢' : '快'} ${spanText(offset.value)}，记录已按服务器校正`],
+    [vault.value?.lock.way === 'passkey', vault.value?.lock.way === 'passkey' ? '资料使用指纹或面容加密' : '资料使用解锁密码加密，安全性低于指纹'],
   ]
 })
 
@@ -55,12 +55,12 @@ async function signOut() {
     <div class="pad">
       <SignIn v-if="signedOut && online" />
       <template v-if="stage === 'open'">
-        <p v-if="card?.lapsed" class="note bad">执法证 {{ card.certificate }} 未复训失效。已经派出的任务可以办完；补训之前不再派新任务。</p>
+        <p v-if="card?.lapsed" class="note bad">执法证 {{ card.certificate }} 未复训失效。已派出的任务可继续办理；补训前不再派发新任务。</p>
         <div v-else-if="card" class="card mine">
           <Code :text="officerCode(card.certificate)" label="我的执法证码" />
           <p><b>执法证 {{ card.certificate }}</b><br>{{ card.unit }}<br><span class="hint">有效到 {{ paperDate(card.until) }}</span></p>
         </div>
-        <p v-else-if="pack" class="note bad">您没有今天有效的执法证，不能作为检查人签字。</p>
+        <p v-else-if="pack" class="note bad">您无今日有效的执法证，不能作为检查人签字。</p>
         <ul class="rows card">
           <li v-for="[fine, text] in checks" :key="text" class="row">
             <Icon :name="fine ? 'done' : 'warn'" :class="fine ? 'good' : 'near'" /><span class="grow">{{ text }}</span>
@@ -68,14 +68,14 @@ async function signOut() {
         </ul>
         <a class="button" href="/field/">锁定</a>
       </template>
-      <button v-if="stage === 'leading' && fieldPost()" type="button" class="button" :disabled="busy" @click="useFieldPost">改用执法人员岗位，去现场检查</button>
+      <button v-if="stage === 'leading' && fieldPost()" type="button" class="button" :disabled="busy" @click="useFieldPost">切换至执法人员岗位开展现场检查</button>
       <button type="button" class="button" :aria-pressed="night" @click="night = !night">夜间配色</button>
       <template v-if="signOutTries">
-        <p class="note bad">{{ signOutTries === 1 ? '还有记录没有传完。退出后它们留在手机里，但不再上传。' : '再确认一次：建议先导出一份，再退出。' }}</p>
+        <p class="note bad">{{ signOutTries === 1 ? '尚有记录未上传完毕。退出后记录保留在手机中，但不再上传。' : '请再次确认：建议先导出备份再退出。' }}</p>
         <ExportButton />
       </template>
       <button type="button" class="plain" :disabled="busy || !online"
-        @click="run(signOut)">{{ !online ? '联网后才能退出登录' : signOutTries ? '仍然退出' : '退出登录' }}</button>
+        @click="run(signOut)">{{ !online ? '联网后方可退出登录' : signOutTries ? '仍然退出' : '退出登录' }}</button>
     </div>
   </Screen>
 </template>

@@ -24,7 +24,7 @@ type BookKey = Pick<Notebook, 'id' | 'key'>
 
 const placeOf = (book: BookKey, fileId: string, index: number | 'about' | 'note') => `${book.id}:${fileId}:${index}`
 
-const wrongFileError = () => new Hindrance('这不是上次存到一半的那个文件，请另选。')
+const wrongFileError = () => new Hindrance('所选文件与上次未保存完的文件不一致，请重新选择。')
 
 // A signature is as small and as essential as a note, so it gets the same storage guard.
 const guardOf = (medium: Medium) => medium === 'signature' ? asNote : asMedia
@@ -142,7 +142,7 @@ async function storeParts(book: Notebook, row: FileRow, file: File, glimpse: Byt
   const whole = hex(hash.digest())
   if (book.visit.exhibits.some(one => one.sha256 === whole)) {
     await dropFile(row.id)
-    throw new Hindrance('同一个文件已经在证据里了，不用再加。')
+    throw new Hindrance('该文件已在证据中，无需重复添加。')
   }
   await noteExhibit(book, row, { sha256: whole, size: file.size, whole: true }, glimpse)
 }

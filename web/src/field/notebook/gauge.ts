@@ -23,7 +23,7 @@ export function noiseVerdictOf(reading: Measurement): NoiseVerdict | undefined {
   const zone = pack.value?.sampling?.noiseZones.find(one => one.standard === conditions.standard && one.zone === conditions.zone && one.night)
   const correction = handbook.value?.noiseCorrection
   return zone && correction ? judgeNoise(figures(reading.value), Number(minuteText(reading.at).slice(11, 13)), conditions, zone, correction)
-    : { outcome: 'open', result: conditions.zone ? '手机中暂无该标准的限值，笔录封存后自动判定' : '选定执行标准后才能判定' }
+    : { outcome: 'open', result: conditions.zone ? '手机中暂无该标准的限值，笔录封存后自动判定' : '选定执行标准后方可判定' }
 }
 
 /** Whether a reading exceeds its limit. */

@@ -63,13 +63,13 @@ export class Notebook {
       const row = (await store.notebooks.get(this.id))!
       const said = make()
       if (!said) return
-      if (row.closed) throw new Hindrance('这份记录已经封存，不能再改。')
+      if (row.closed) throw new Hindrance('该记录已封存，无法修改。')
       if (said.closed && await store.files.where({ notebookId: this.id }).filter(isUnfinished).count() > 0)
-        throw new Hindrance('还有照片、录像或录音没有存完。请先到“证据”里处理。')
+        throw new Hindrance('还有照片、录像或录音未保存完毕。请先到“证据”中处理。')
       const next = await sealNote(this.key, row, said)
       const { signatures } = this.visit
       if (signatures.length > 0 && !along && !said.abandoned && readNotes([...this.notes.value, next.note]).signatures.length === 0
-        && !confirm(`已有 ${signatures.length} 人签字。改动以后，须重新读全文、重新签字。要改吗？`)) return
+        && !confirm(`已有 ${signatures.length} 人签字。修改后须重新阅读全文并签字，是否修改？`)) return
       await guard(() => store.transaction('rw', [store.notebooks, store.notes, store.files, store.parts], async () => {
         await along?.()
         await store.notes.add(next.row)
@@ -114,8 +114,8 @@ const openNotebooks = new Map<string, Promise<Notebook>>()
 
 async function load(id: string) {
   const row = await store.notebooks.get(id)
-  if (!row) throw new Hindrance('这部手机上没有这份记录。')
-  if (row.vaultId !== vault.value?.id) throw new Hindrance('这份记录是用旧钥匙加密的，手机上看不了。它照常传给服务器，在办公室的“现场记录”里能看。')
+  if (!row) throw new Hindrance('本机无该记录。')
+  if (row.vaultId !== vault.value?.id) throw new Hindrance('该记录使用旧密钥加密，无法在手机上查看。记录仍正常上传，可在电脑端“现场记录”中查看。')
   const book = new Notebook(id, row.writes, await keyOf(await unseal(vaultKey(), row.key, id)), (await kept<Setting>(`setting ${id}`))!)
   await book.catchUp()
   return book

@@ -39,7 +39,7 @@ async function filmThumbnail(file: Blob) {
 /** Opens a file before accepting it, while it can still be retaken, and returns a JPEG thumbnail. HEIC, HEVC and MTS do not open in every browser: for these
  * only the file header is checked, and the server opens them. */
 export async function glimpseOf(file: Blob, medium: Medium): Promise<Bytes | undefined> {
-  if (file.size === 0) throw new Hindrance('这个文件是空的，请重新拍摄或者另选一个。')
+  if (file.size === 0) throw new Hindrance('该文件为空，请重新拍摄或另选一个。')
   if (medium !== 'photo' && medium !== 'film') return undefined
   try {
     return await (medium === 'photo' ? photoThumbnail(file) : filmThumbnail(file))
@@ -48,6 +48,6 @@ export async function glimpseOf(file: Blob, medium: Medium): Promise<Bytes | und
     const isMtsStream = (head[0] === 0x47 && head[188] === 0x47) || (head[4] === 0x47 && head[196] === 0x47)
     const film = readText(head, 4, 8) === 'ftyp' || readText(head, 0, 4) === '\x1aE\xdf\xa3' || readText(head, 8, 11) === 'AVI' || isMtsStream
     if (medium === 'film' ? film : /^ftyp(hei|hev|mif1|msf1)/.test(readText(head, 4, 12))) return undefined
-    throw new Hindrance(`这个${medium === 'photo' ? '照片' : '录像'}打不开，可能已损坏。请重新拍摄或者另选一个。`)
+    throw new Hindrance(`这个${medium === 'photo' ? '照片' : '录像'}无法打开，可能已损坏。请重新拍摄或另选一个。`)
   }
 }

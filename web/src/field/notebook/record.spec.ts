@@ -83,14 +83,14 @@ describe('a record with a sample', () => {
   })
 
   it('cannot say that nothing was found, name a bottle twice, or wait without a sample', () => {
-    expect(listLacks({ found: false })).toEqual(['样品还没有结果，不能写未发现违法行为'])
+    expect(listLacks({ found: false })).toEqual(['样品暂无结果，不能认定未发现违法行为'])
     expect(listLacks({ samples: [...samples, { ...samples[0]!, bottle: 'w27010501' }] })).toEqual(['两个样品的编号相同'])
-    expect(listLacks({ samples: [], found: null, awaitsResults: true })).toEqual(['没有样品，请重新选择是否发现违法行为'])
+    expect(listLacks({ samples: [], found: null, awaitsResults: true })).toEqual(['未登记样品，请重新选择是否发现违法行为'])
   })
 
   it('cannot say that nothing was found beside a noise level that is not shown to be within its limit', () => {
     const measurements = [{ point: '东厂界', item: '等效声级', value: '68.4', unit: 'dB(A)', method: '声级计', at }]
-    expect(listLacks({ samples: [], measurements, found: false })).toEqual(['有读数高于限值或尚未判定，不能写未发现违法行为'])
+    expect(listLacks({ samples: [], measurements, found: false })).toEqual(['有读数高于限值或尚未判定，不能认定未发现违法行为'])
     expect(listLacks({ samples: [], measurements, found: null, awaitsResults: true })).toEqual([])
   })
 })
@@ -142,8 +142,8 @@ describe('a record', () => {
 
   it.each<[Said, string]>([
     [{ write: { withdrawalOfferedAt: null } }, '回避'], [{ write: { certificateShownAt: null } }, '证件'], [{ colleague: { code: null, fileId: 'none' } }, '陶雨桐'],
-    [{ caption: { fileId: 'a', subject: '', proves: '', place: '', left: true } }, '拍照'], [{ write: { siteContactIdentity: '110105194912310021' } }, '校验'],
-    [{ write: { violation: '改写', drafted: { production: '', permits: '', treatment: '', measures: '', violation: '以前的' } } }, '再看一遍'],
+    [{ caption: { fileId: 'a', subject: '', proves: '', place: '', left: true } }, '拍照'], [{ write: { siteContactIdentity: '110105194912310021' } }, '身份证号码'],
+    [{ write: { violation: '改写', drafted: { production: '', permits: '', treatment: '', measures: '', violation: '以前的' } } }, '重新核对'],
   ])('cannot be read after %j', (said, words) => expect(lacksOf(source(...whole, said), Date.parse(at)).map(one => one.text).join()).toContain(words))
 
   it('lets no photo prove an answer that was taken back', () => {
@@ -179,7 +179,7 @@ describe('a record', () => {
   })
 
   it('whose arrival lies in the future begins again at the door', () => {
-    expect(lacksOf(source(...whole), Date.parse(at) - 3_600_000).map(one => one.text).join()).toContain('晚于现在')
+    expect(lacksOf(source(...whole), Date.parse(at) - 3_600_000).map(one => one.text).join()).toContain('晚于当前时间')
     expect(source(...whole, { arrival: { form: null } }).visit.colleague).toBeUndefined()
   })
 
@@ -187,7 +187,7 @@ describe('a record', () => {
 })
 
 describe('the sentence about a site', () => {
-  it.each([[[401, 400, null], '有 1 个小时'], [[400], '没有异常'], [[null], '没有有效的自动监测数据']])('after %j says %s', (hours, words) =>
+  it.each([[[401, 400, null], '有 1 个小时'], [[400], '无异常'], [[null], '无有效的自动监测数据']])('after %j says %s', (hours, words) =>
     expect(headline(withHours(hours))).toContain(words))
 
   it('is not quiet when a clue sent the officers', () =>

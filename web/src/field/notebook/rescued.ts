@@ -12,7 +12,7 @@ export async function noteRescuedFiles() {
     const notebook = row && await store.notebooks.get(row.notebookId)
     if (row && notebook && !notebook.closed && notebook.vaultId === vault.value?.id) {
       await finishRescuedFile(await openNotebook(notebook.id), row, rescued)
-      say('刚才没存完的已补进记录')
+      say('未保存完的内容已补入记录')
     }
     await store.plain.delete(rescuedPrefix + rescued.fileId)
   }

@@ -13,11 +13,11 @@ watch(online, () => { if (online.value && props.load.problem.value) void props.l
 <template>
   <div class="pad">
     <template v-if="signedOut">
-      <p class="note" role="alert">登录已经过期。</p>
+      <p class="note" role="alert">登录已过期。</p>
       <button v-if="stage === 'leading'" type="button" class="button" @click="stage = 'sign-in'">重新登录</button>
     </template>
     <p v-else-if="!online && (load.problem.value || load.data.value !== undefined)" class="note" role="alert">
-      现在没有网络。审批和现场动态需要联网，内容不存在手机里{{ load.data.value === undefined ? '' : '；下面是断网前的内容' }}。
+      当前无网络。审批和现场动态需联网使用，内容不保存在手机中{{ load.data.value === undefined ? '' : '；以下为断网前的内容' }}。
     </p>
     <template v-else-if="load.problem.value">
       <p class="note bad" role="alert">{{ load.problem.value.message }}</p>

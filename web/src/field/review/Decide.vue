@@ -55,13 +55,13 @@ const submitAction = () => run(async () => {
     <div class="pad">
       <p><b>{{ plainText(about) }}</b></p>
       <template v-if="papers">
-        <p class="note">请读完文书，按钮在文末。{{ offer.word }}后编文号、定稿，不能再改。</p>
+        <p class="note">请阅读全文，按钮位于文末。{{ offer.word }}后生成文号并定稿，无法再修改。</p>
         <PaperText v-for="(sheet, at) in papers" :key="at" :sheet="sheet" />
         <button v-if="shownFields.length" type="button" class="plain" @click="papers = undefined">返回修改</button>
       </template>
       <template v-else-if="!isWaiting">
         <label v-for="field in shownFields" :key="field.key" class="field">
-          {{ field.label }}{{ field.required ? '' : '（可不填）' }}
+          {{ field.label }}{{ field.required ? '' : '（选填）' }}
           <textarea v-if="field.kind === 'long'" v-model="values[field.key]" rows="4" :maxlength="field.most" />
           <input v-else-if="field.kind === 'money'" v-model.number="values[field.key]" data-number inputmode="decimal" min="0">
           <input v-else v-model="values[field.key]" :maxlength="field.most">
@@ -70,9 +70,9 @@ const submitAction = () => run(async () => {
         </label>
       </template>
       <p class="hint">{{ form.next }}以您的名义记入办理记录。</p>
-      <p v-if="!online" class="note" role="alert">现在没有网络，联网后才能{{ offer.word }}。</p>
+      <p v-if="!online" class="note" role="alert">当前无网络，联网后方可{{ offer.word }}。</p>
       <button type="button" class="button filled" :disabled="busy || !online" @click="needsPreview ? previewPapers() : submitAction()">
-        {{ needsPreview ? '先看文书' : `确认${offer.word}` }}
+        {{ needsPreview ? '请先阅读文书' : `确认${offer.word}` }}
       </button>
     </div>
   </Screen>

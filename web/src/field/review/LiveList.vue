@@ -22,9 +22,9 @@ const mayWatchCrews = session.value?.duties.includes('watchCrews')
 <template>
   <Screen>
     <Asked v-slot="{ data }" :load="load">
-      <h2>在外和今天要去的 {{ data.count }} 项</h2>
-      <p v-if="!data.count" class="hint">现在没有人在现场，也没有安排在今天的检查。</p>
-      <p v-else-if="mayWatchCrews" class="hint">位置只在本人开启轨迹时才有；查看记入审计。</p>
+      <h2>外出中及今日待检查 {{ data.count }} 项</h2>
+      <p v-if="!data.count" class="hint">当前无人员在现场，今日也无检查安排。</p>
+      <p v-else-if="mayWatchCrews" class="hint">仅在本人开启轨迹时显示位置；查看记入审计。</p>
       <div v-if="data.count" class="rows card">
         <RouterLink v-for="one in data.outings" :key="one.id" :to="`/review/live/${one.id}`" class="row">
           <span class="grow">

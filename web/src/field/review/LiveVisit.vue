@@ -59,7 +59,7 @@ async function sendMessage(text: string) {
   <Screen :title="plainText(load.data.value?.task.target ?? '现场')" back="/review/live">
     <template #aside><RouterLink :to="`/review/tasks/${id}`" class="plain">任务</RouterLink></template>
     <Asked v-slot="{ data: { task, outing } }" :load="load">
-      <p v-if="!outing" class="note">现场动态只对承办人、当地当班的值班人员、负责派发的人员和局领导开放。</p>
+      <p v-if="!outing" class="note">现场动态仅对承办人、当地当班的值班人员、负责派发的人员和局领导开放。</p>
       <template v-else>
         <section class="card">
           <p>
@@ -68,12 +68,12 @@ async function sendMessage(text: string) {
           </p>
           <Sketch v-if="tracks.length" :lines="tracks.flatMap(his => his.track.lines)" :fence="track.data.value?.fence"
             :places="tracks.flatMap(his => his.last ?? [])" />
-          <p v-else-if="!session?.duties.includes('watchCrews')" class="hint">轨迹只对本人、负责派发的人员和局领导开放。</p>
-          <p v-else class="hint">{{ track.problem.value?.message ?? '没有轨迹：轨迹由执法人员本人开启。' }}</p>
+          <p v-else-if="!session?.duties.includes('watchCrews')" class="hint">轨迹仅对本人、负责派发的人员和局领导开放。</p>
+          <p v-else class="hint">{{ track.problem.value?.message ?? '暂无轨迹：轨迹由执法人员本人开启。' }}</p>
           <p v-for="his in tracks" :key="his.personId">
             {{ plainText(his.name) }}
             <span class="hint">
-              {{ his.last ? `${ageText(his.last.at, tick + (offset ?? 0))}定位` : '没有可信的位置' }}；{{ his.stay ? `围栏内 ${his.stay.minutes} 分钟` : '没有围栏内的位置'
+              {{ his.last ? `${ageText(his.last.at, tick + (offset ?? 0))}定位` : '暂无可信的位置' }}；{{ his.stay ? `围栏内 ${his.stay.minutes} 分钟` : '暂无围栏内的位置'
               }}；中断 {{ his.track.gaps.length }} 次，存疑 {{ his.track.doubted.length }} 处
             </span>
           </p>

@@ -53,7 +53,7 @@ const officeOffers = computed(() => offers.value.filter(one => !one.form && !one
         </component>
       </div>
       <RouterLink v-for="one in phoneOffers" :key="one.act" :to="{ query: { act: one.act } }" class="button">{{ one.word }}</RouterLink>
-      <p v-for="one in offers.filter(each => each.blocked)" :key="one.act" class="hint">还不能{{ one.word }}：{{ one.blocked }}</p>
+      <p v-for="one in offers.filter(each => each.blocked)" :key="one.act" class="hint">暂不能{{ one.word }}：{{ one.blocked }}</p>
       <a :href="`/${kind}/${id}`" class="plain">{{ officeOffers.length ? `到办公页面：${officeOffers.map(one => one.word).join('、')}` : '在办公页面打开' }}</a>
       <h3>办理记录</h3>
       <ol class="rows card">

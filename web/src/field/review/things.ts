@@ -70,7 +70,7 @@ async function clue(id: string): Promise<Thing> {
     title: it.target, head: `${it.number} · ${words.ClueState[it.state].word}`, version: it.version, steps: it.steps,
     facts: [
       ['来源', it.source], ['地点', it.place], ['内容', it.content], ['初核意见', it.opinion], ['检查情况', it.findings],
-      ['立案期限', it.filingDue && `${it.filingDue}${it.filingProvisional ? '（暂定）' : ''}`], ['已经延长', it.filingExtensionReason],
+      ['立案期限', it.filingDue && `${it.filingDue}${it.filingProvisional ? '（暂定）' : ''}`], ['已延长', it.filingExtensionReason],
     ],
     papers: [...recordsOf(it.inspections), ...it.papers.map(paperOf)],
     links: [

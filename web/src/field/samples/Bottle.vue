@@ -42,7 +42,7 @@ async function saveHandover() {
   const to = (form.to || form.unlisted).trim()
   if (!to) throw new Hindrance('请点选接收人。')
   const at = form.earlier ? toMillis(`${form.earlier.slice(0, 16)}:00+08:00`) : now()
-  if (at > now()) throw new Hindrance('交接时间不能晚于现在。')
+  if (at > now()) throw new Hindrance('交接时间不能晚于当前时间。')
   for (const each of [bottle, ...along.value]) await handOver({ bottle: each, to, note: form.note.trim(), at })
   Object.assign(form, { to: '', note: '', earlier: '' })
   along.value = []
@@ -54,10 +54,10 @@ async function saveHandover() {
 <template>
   <Screen :title="`样品 ${bottle}`" back="/samples">
     <div class="pad">
-      <p v-if="isMistyped(bottleOf(bottle))" class="note bad">这个瓶号的校验位不对。是本系统打印的标签，请再核对一遍。</p>
-      <p v-if="!online || signedOut" class="hint">现在连不上服务器，{{ samples ? '下面是刚才查到的' : '看不到以前的交接' }}；照样可以登记交接。</p>
+      <p v-if="isMistyped(bottleOf(bottle))" class="note bad">该瓶号的校验位不正确。如为本系统打印的标签，请重新核对。</p>
+      <p v-if="!online || signedOut" class="hint">当前无法连接服务器，{{ samples ? '以下为此前查询的结果' : '无法查看历史交接记录' }}；仍可登记交接。</p>
       <p v-else-if="fault" class="note bad">{{ fault }}</p>
-      <p v-else-if="samples?.length === 0" class="note">服务器上暂无这个瓶号。笔录封存后才有；现在登记的交接，到时自动补上。</p>
+      <p v-else-if="samples?.length === 0" class="note">服务器上暂无该瓶号，笔录封存后生成；当前登记的交接届时自动补入。</p>
       <Waiting :bottle="bottle" />
       <section v-for="sample in samples" :key="sample.id" class="card">
         <h3>{{ words.FieldSampleState[sample.state].word }}</h3>
@@ -72,11 +72,11 @@ async function saveHandover() {
         <form v-if="forceForm || !samples?.length || samples.some(isInTransit)" class="card" @submit.prevent="run(saveHandover)">
           <ReceiverPicker :key="savedCount" v-model="form.to" v-model:unlisted="form.unlisted" />
           <label v-for="other in others" :key="other" class="line">一并交接 {{ other }}<input v-model="along" type="checkbox" :value="other"></label>
-          <label class="field">说明，可不填<input v-model="form.note" maxlength="200" placeholder="例如：冷藏，封条完好"></label>
-          <label class="field">交接时间，就是现在的不填<input v-model="form.earlier" type="datetime-local"></label>
+          <label class="field">说明（选填）<input v-model="form.note" maxlength="200" placeholder="例如：冷藏，封条完好"></label>
+          <label class="field">交接时间，默认为当前时间<input v-model="form.earlier" type="datetime-local"></label>
           <button class="button filled" :disabled="busy">登记交接</button>
         </form>
-        <button v-else type="button" class="button" @click="forceForm = true">补记交接，或这是新采的一瓶</button>
+        <button v-else type="button" class="button" @click="forceForm = true">补记交接，或登记新采样品</button>
       </template>
     </div>
   </Screen>

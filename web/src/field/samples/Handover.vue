@@ -13,12 +13,12 @@ const { busy, run } = useBusy()
 const form = ref<{ bottle: string, to: string, at: string }>()
 const shownTime = () => minuteText(handover.at).replace(' ', 'T')
 const beginCorrection = () => { form.value = { bottle: handover.bottle, to: handover.to, at: shownTime() } }
-const deleteHandover = () => confirm('删除后无法找回，确定删除这条交接吗？') && discard(handover.id)
+const deleteHandover = () => confirm('删除后无法恢复，确定删除该交接吗？') && discard(handover.id)
 
 async function save() {
   const entered = form.value!
   const at = entered.at === shownTime() ? handover.at : toMillis(`${entered.at.slice(0, 16)}:00+08:00`)
-  if (!(at <= now())) throw new Hindrance('交接时间不能晚于现在。')
+  if (!(at <= now())) throw new Hindrance('交接时间不能晚于当前时间。')
   form.value = undefined
   await sendAgain(handover.id, { bottle: labelOf(entered.bottle), to: entered.to, at })
 }
@@ -37,7 +37,7 @@ async function save() {
       <button type="button" class="plain" @click="beginCorrection">更正</button>
       <button type="button" class="plain" @click="deleteHandover">删除</button>
     </NotTaken>
-    <p v-else class="note">已存在手机里，联网后自动上传。</p>
+    <p v-else class="note">已存入手机，联网后自动上传。</p>
   </div>
 </template>
 

@@ -24,14 +24,14 @@ function choose(chosen: string) { [name.value, searchText.value, showsAll.value]
     <button type="button" class="plain" @click="name = ''">重选</button>
   </p>
   <template v-else>
-    <label class="field">接收人<input v-model.trim="searchText" maxlength="60" placeholder="点选，或者按姓名、单位查找" @keydown.enter.prevent></label>
-    <p v-if="!receivers" class="hint">名录还没有存到手机里，联网后自动下载。现在请输入单位和姓名。</p>
+    <label class="field">接收人<input v-model.trim="searchText" maxlength="60" placeholder="点选，或按姓名、单位查找" @keydown.enter.prevent></label>
+    <p v-if="!receivers" class="hint">名录尚未存入手机，联网后自动下载。请先输入单位和姓名。</p>
     <div v-if="searchText || matches.length" class="rows card">
       <button v-for="(one, at) in shownMatches" :key="at" type="button" class="row" @click="choose(one.name)">
         <b class="grow">{{ plainText(one.name) }}</b><span class="hint">{{ plainText(one.group) }}</span>
       </button>
       <button v-if="shownMatches.length < matches.length" type="button" class="row" @click="showsAll = true">更多人员和单位</button>
-      <button v-if="searchText && matches[0]?.name !== searchText" type="button" class="row" @click="choose(searchText)">不在名录里，记为“{{ searchText }}”</button>
+      <button v-if="searchText && matches[0]?.name !== searchText" type="button" class="row" @click="choose(searchText)">不在名录中，记为“{{ searchText }}”</button>
     </div>
   </template>
 </template>

@@ -12,7 +12,7 @@ export const waiting = computed(() => letters.now.value.filter(one => one.kind =
 
 /** Records a handover. It is on the disk when this returns, and is sent as soon as possible. */
 export async function handOver(handover: Pick<Handover, 'bottle' | 'to' | 'note' | 'at'>) {
-  if (stage.value !== 'open') throw new Hindrance('只有执法人员的手机能登记交接，请在电脑上登记。')
+  if (stage.value !== 'open') throw new Hindrance('仅执法人员的手机可登记交接，请在电脑上登记。')
   await put({ ...handover, kind: 'handover', id: newId() })
   void send()
 }

@@ -33,7 +33,7 @@ async function scanPicture(event: Event) {
   input.value = ''
   const text = picture && (decode(picture, picture.width, picture.height, 800) ?? decode(picture, picture.width, picture.height, 1800))
   if (text) emit('read', text)
-  else say('这张图里没有认出二维码。请靠近一些，让码占满画面再拍。', true)
+  else say('图中未识别到二维码。请靠近拍摄，使二维码占满画面。', true)
 }
 
 const stopCamera = () => stream?.getTracks().forEach(track => track.stop())
@@ -50,7 +50,7 @@ onBeforeUnmount(() => { isUnmounted = true; clearInterval(timer); stopCamera() }
 </script>
 
 <template>
-  <p v-if="noCamera" class="note">相机打不开。请在手机设置里允许本应用使用相机，或者拍一张照片来识别。</p>
+  <p v-if="noCamera" class="note">相机无法打开。请在手机设置中允许本应用使用相机，或拍照识别。</p>
   <video v-else ref="video" autoplay muted playsinline aria-label="取景框" />
   <label class="button">从照片识别<input type="file" accept="image/*" hidden @change="scanPicture"></label>
 </template>

@@ -26,7 +26,7 @@ async function exportFile() {
   const link = Object.assign(document.createElement('a'),
     { href: URL.createObjectURL(file), download: `现场记录-${phone.value?.personName}-${dateText(now())}.qjx` })
   link.click()
-  say('已导出。交给派发任务的负责人，在“现场记录”里收入。')
+  say('已导出。请交给派发任务的负责人，在“现场记录”中导入。')
 }
 </script>
 

@@ -17,7 +17,7 @@ const file = computed(() => files.value.find(one => one.id === props.id))
     <b class="near">已传 {{ Math.floor(file.sent * 100 / file.parts) }} %{{ online ? '' : '，等信号' }}</b>
     <progress :value="file.sent" :max="file.parts" />
   </span>
-  <b v-else class="with-icon"><Icon name="phone" :size="20" />只在这部手机</b>
+  <b v-else class="with-icon"><Icon name="phone" :size="20" />只在本机</b>
 </template>
 
 <style scoped>

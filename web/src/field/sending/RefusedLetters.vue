@@ -10,7 +10,7 @@ import NotTaken from './NotTaken.vue'
 const refusedLetters = computed(() => letters.now.value.filter(one => one.refused))
 const tracks = computed(() => refusedLetters.value.filter(one => one.kind === 'track'))
 const trackReasons = computed(() => [...new Set(tracks.value.map(one => one.refused))].map(reason => tracks.value.filter(one => one.refused === reason)))
-const deleteLetters = (some: Letter[]) => confirm('删除后无法找回，确定删除吗？') && Promise.all(some.map(one => discard(one.id)))
+const deleteLetters = (some: Letter[]) => confirm('删除后无法恢复，确定删除吗？') && Promise.all(some.map(one => discard(one.id)))
 </script>
 
 <template>

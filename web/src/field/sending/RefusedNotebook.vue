@@ -17,7 +17,7 @@ const isCopied = computed(() => notebooks.value.some(one => one.replaces === row
 const mayCorrect = computed(() => !failedRow.value?.temporary && !isCopied.value && !row.abandoned && row.vaultId === vault.value?.id)
 
 async function correctNotebook() {
-  if (!confirm('将把已记录的内容和证据复制为一份可修改的记录。笔录须重新阅读和签字，同行人员须重新扫码。确定更正吗？')) return
+  if (!confirm('将已记录的内容和证据复制为一份可修改的记录。笔录须重新阅读和签字，同行人员须重新扫码。确定更正吗？')) return
   const { id, lost } = await reopen(row)
   await router.push(`/${row.found ? 'found' : 'visits'}/${id}`)
   // The message is shown after navigating, because a page change would clear it.

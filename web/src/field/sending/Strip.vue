@@ -20,11 +20,11 @@ const text = computed(() => {
   const file = files.value.find(one => one.id === going.value)
   if (flowing.value && file) return `${linkText} · 正在传${mediumWords[file.medium]}${file.parts > 1 ? ` ${Math.floor(file.sent * 100 / file.parts)} %` : ''}`
   if ([...notebooks.value, ...unconfirmed.value, ...letters.now.value].some(one => one.refused)) return `${linkText} · 有记录未被接收`
-  if (stranded.value.some(one => !one.key)) return `${linkText} · 有内容读不出来`
+  if (stranded.value.some(one => !one.key)) return `${linkText} · 部分内容无法读取`
   const exhibits = unconfirmed.value.filter(one => one.medium !== 'signature')
   const notebookText = new Set(exhibits.map(one => one.medium)).size > 2 ? `${exhibits.length} 份证据` : filesText(exhibits) || '记录'
   const pendingItems = [...anyWaits.value ? [notebookText] : [], ...besides.value.map(one => one.word)]
-  return `${linkText} · ${pendingItems.length > 0 ? `${pendingItems.join('、')}待传` : '没有待传的'}`
+  return `${linkText} · ${pendingItems.length > 0 ? `${pendingItems.join('、')}待传` : '已全部上传'}`
 })
 </script>
 

@@ -31,7 +31,7 @@ export const parcelOf = ({ id, cover, count, head }: NotebookRow): Parcel => ({
   notes: (from, most) => store.notes.where('[notebookId+n]').between([id, from], [id, count], true, true).limit(most).toArray(),
   async part(fileId, index) {
     const part = await store.parts.get([fileId, index]).catch(() => undefined)
-    if (!part) throw toProblem(422, { title: '手机里的这个文件读不出来了。' })
+    if (!part) throw toProblem(422, { title: '手机中的该文件已无法读取。' })
     return part.sealed
   },
 })
@@ -69,7 +69,7 @@ async function submitNotebook(row: NotebookRow) {
   const { standing, receipt, missing } = await submit(parcelOf(row))
   await storeStatus(row, standing)
   const validReceipt = receipt && await isValidReceipt(receipt, row) ? receipt : undefined
-  await store.notebooks.update(row.id, { receipt: validReceipt, refused: receipt && !validReceipt ? '回执的签名对不上，手机里的记录继续保留。' : undefined })
+  await store.notebooks.update(row.id, { receipt: validReceipt, refused: receipt && !validReceipt ? '回执的签名不一致，手机中的记录继续保留。' : undefined })
   if (validReceipt && row.replaces && row.closed && !row.abandoned && !await store.shelf.get(`unserved ${row.replaces}`)) await remove(row.replaces)
   const unsentCount = await store.files.where({ notebookId: row.id }).filter(file => fileWaits(file, [row])).count()
   if (validReceipt && now() > keptUntil(validReceipt) && unsentCount === 0 && !await store.shelf.get(`unserved ${row.id}`)) await remove(row.id)

@@ -78,7 +78,7 @@ it('sends the points, messages and handovers that waited under a lost key, also 
 
 async function mistype(times: number) {
   stage.value = 'locked'
-  for (let time = 0; time < times; time++) await expect(unlock('wrong')).rejects.toThrow('解锁口令')
+  for (let time = 0; time < times; time++) await expect(unlock('wrong')).rejects.toThrow('解锁密码')
 }
 
 it('takes no PIN after eight wrong ones in a row, also after a restart, and still sends what waited', async () => {
@@ -86,11 +86,11 @@ it('takes no PIN after eight wrong ones in a row, also after a restart, and stil
   await mistype(7)
   await unlock('another')
   await mistype(6)
-  await expect(unlock('wrong')).rejects.toThrow('还可以试 1 次')
+  await expect(unlock('wrong')).rejects.toThrow('还可尝试 1 次')
   await mistype(1)
   expect(barred.value).toBe(true)
   tries.value = 0
-  await expect(unlock('another')).rejects.toThrow('已经停用')
+  await expect(unlock('another')).rejects.toThrow('已停用')
 
   await loseKey()
   await unlock('another')

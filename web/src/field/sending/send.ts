@@ -37,11 +37,11 @@ export async function sendNotes(parcel: Parcel) {
   while (standing.have < parcel.count) {
     let bytes = 0
     const notes = (await parcel.notes(standing.have + 1, 50)).filter((note, at) => (bytes += note.sealed.length) < 500_000 || at === 0)
-    if (notes[0]?.n !== standing.have + 1) throw refusal(`第 ${standing.have + 1} 条记录在手机里找不到了。`)
+    if (notes[0]?.n !== standing.have + 1) throw refusal(`第 ${standing.have + 1} 条记录在手机中已丢失。`)
     const batch = { notes: notes.map(({ n, sealed }) => ({ n, sealed: base64(sealed) })) }
     const answer = await within(2 * minute, call('POST', `/api/notebooks/${parcel.id}/notes`, batch))
     const refused = answer.replies.find(reply => reply.fate === 'refused')
-    if (refused) throw refusal(`第 ${refused.n} 条没有收下：${refused.reason}`)
+    if (refused) throw refusal(`第 ${refused.n} 条未被接收：${refused.reason}`)
     standing = answer.standing
   }
   return standing
@@ -62,7 +62,7 @@ export async function sendFile(parcel: Parcel, file: Attachment, goOn: (sent: nu
     }
     status = await fetchStatus()
   }
-  if (file.sha256 && status.sha256 && status.sha256 !== file.sha256) throw refusal('服务器上的文件与手机里的不一样。')
+  if (file.sha256 && status.sha256 && status.sha256 !== file.sha256) throw refusal('服务器上的文件与手机中的不一致。')
   return status.sha256 !== null
 }
 

@@ -27,14 +27,14 @@ async function dropPaper() {
 
 <template>
   <Serve v-if="paper && !isServed(about)" :paper="paper" back="/serve">
-    <p v-if="carriedPaper?.gone" class="note bad">这份文书已经作废，或者已有人登记送达。<button type="button" class="plain" @click="dropPaper">不再送达</button></p>
-    <p v-else-if="!linked() && carried.now.value.at" class="hint">{{ shortText(carried.now.value.at) }} 联网时，这份文书仍待送达。</p>
+    <p v-if="carriedPaper?.gone" class="note bad">该文书已作废，或已有人登记送达。<button type="button" class="plain" @click="dropPaper">不再送达</button></p>
+    <p v-else-if="!linked() && carried.now.value.at" class="hint">{{ shortText(carried.now.value.at) }} 联网时，该文书仍待送达。</p>
   </Serve>
   <Screen v-else title="当场送达" back="/serve">
     <div class="pad">
       <ServedState v-if="isServed(about)" :about="about" pictured />
-      <p v-else class="note">手机里没有这份待送达的文书。它可能已经作废，或者已有人登记送达。</p>
+      <p v-else class="note">手机中无该待送达文书，可能已作废，或已有人登记送达。</p>
     </div>
-    <template #actions><RouterLink to="/serve" class="button filled">好了</RouterLink></template>
+    <template #actions><RouterLink to="/serve" class="button filled">完成</RouterLink></template>
   </Screen>
 </template>

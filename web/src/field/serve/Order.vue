@@ -48,9 +48,9 @@ onMounted(async () => { await Promise.all([storedOrder.change(), wording.change(
 
 const law = computed(() => wording.now.value?.content)
 const issuer = computed(() => law.value && issuerOf(law.value, job.agency))
-const blockReason = computed(() => !book.visit.closedAt || !book.visit.sheet || !content.found ? '笔录记有违法行为并且封存以后，才能责令改正。'
-  : withoutCard(book).length > 0 ? '须两名执法人员都有有效的执法证，才能责令改正。'
-    : issuer.value ? '' : '责令改正的条文和机关信息尚未下载。请到有信号的地方，在任务页点“更新”。')
+const blockReason = computed(() => !book.visit.closedAt || !book.visit.sheet || !content.found ? '笔录记有违法行为且已封存后，方可责令改正。'
+  : withoutCard(book).length > 0 ? '两名执法人员均须持有效执法证，方可责令改正。'
+    : issuer.value ? '' : '责令改正的条文和机关信息尚未下载。请联网后在任务页点击“更新”。')
 const isOrderServed = computed(() => !!state.value.made && isServed(state.value.made.id))
 watch(isOrderServed, () => { if (isOrderServed.value) void markUnserved(book.id, false) })
 
@@ -101,7 +101,7 @@ const makeOrder = () => run(async () => {
   const { draft } = state.value
   const lack = lackOf(draft, law.value!, dateText(now()))
   if (lack) throw new Hindrance(lack)
-  if (!doubtsOf(draft).every(doubt => confirm(doubt))) throw new Hindrance('没有生成决定书，请修改后再试。')
+  if (!doubtsOf(draft).every(doubt => confirm(doubt))) throw new Hindrance('未生成决定书，请修改后再试。')
   const given = state.value.given || (draft.number ? '' : await fetchNumber())
   const made = orderOf(newId(), { ...draft, number: draft.number || given }, describeVisit(), law.value!, now())
   const { notebookId, number, madeAt, lines } = made
@@ -113,13 +113,13 @@ const makeOrder = () => run(async () => {
 
 const setHanding = (handing: boolean) => run(async () => {
   const { mendBy, madeAt } = state.value.made!
-  if (handing && mendBy !== dateText(madeAt) && mendBy < dateText(now())) throw new Hindrance('这份决定书的改正期限已过。请点“修改”，重新生成并打印。')
+  if (handing && mendBy !== dateText(madeAt) && mendBy < dateText(now())) throw new Hindrance('该决定书的改正期限已过。请点击“修改”，重新生成并打印。')
   await storedOrder.change(was => ({ ...was, handing }))
   scrollTo(0, 0)
 })
 
 const rewrite = () => run(async () => {
-  if (isOrderServed.value && !confirm('已经送达的那一份仍然有效，须请局领导在电脑上撤销。要另作一份吗？')) return
+  if (isOrderServed.value && !confirm('已送达的决定书仍然有效，须请局领导在电脑上撤销。是否另行制作？')) return
   await store.shelf.delete(`signing ${state.value.made!.id}`)
   await storedOrder.change(({ draft, before = 0, given }) => isOrderServed.value ? { draft: { ...draft, number: '' }, before: before + 1 }
     : { draft, before, given })
@@ -136,8 +136,8 @@ const print = () => window.print()
     <template #aside><button type="button" class="plain" @click="rewrite">{{ isOrderServed ? '另作一份' : '修改' }}</button></template>
     <div class="pad unprinted">
       <ServedState v-if="isOrderServed" :about="paper.about" />
-      <p v-else class="note">当事人须拿到盖有本局印章的纸质件：打印，或者照此填写带来的文书。现在给不了的，回局盖章后再从这里送达。</p>
-      <p v-if="state.onForm?.misfit" class="note">这一份按内置版式排印，因为本局的表式不适用：{{ state.onForm.misfit }}</p>
+      <p v-else class="note">当事人须收到盖有本局印章的纸质件：可打印，或照此填写随带的文书。如无法当场交付，回局盖章后再从此处送达。</p>
+      <p v-if="state.onForm?.misfit" class="note">本文书按内置版式排印，因为本局的表式不适用：{{ state.onForm.misfit }}</p>
     </div>
     <article>
       <h2 v-if="paper.sheet.head" class="written">{{ paper.sheet.head.filter(line => !line.includes(paper!.sheet.number!)).join('\n') }}</h2>
@@ -150,7 +150,7 @@ const print = () => window.print()
     </article>
     <template #actions>
       <button type="button" class="button" @click="print"><Icon name="print" />打印</button>
-      <RouterLink v-if="isOrderServed" :to="back" class="button filled">好了</RouterLink>
+      <RouterLink v-if="isOrderServed" :to="back" class="button filled">完成</RouterLink>
       <button v-else type="button" class="button filled" :disabled="busy" @click="setHanding(true)">交给对方签收<Icon name="onward" /></button>
     </template>
   </Screen>

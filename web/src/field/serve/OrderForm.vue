@@ -45,7 +45,7 @@ async function addAct(key: string) {
           {{ one.word }}
         </button>
       </div>
-      <p class="hint">{{ words ? words.what : '请对照营业执照选择；没有执照的，选自然人。' }}</p>
+      <p class="hint">{{ words ? words.what : '请对照营业执照选择；如无执照，请选择自然人。' }}</p>
       <template v-if="words">
         <Entry :label="words.name" :value="draft.name" :save="saver('name')" />
         <template v-if="words.representative">
@@ -58,38 +58,38 @@ async function addAct(key: string) {
       </template>
     </section>
     <section v-for="act in acts" :key="act.key" class="card">
-      <h3>{{ act.ground?.name ?? '这一条已经不在案由库里' }}</h3>
+      <h3>{{ act.ground?.name ?? '该条已不在案由库中' }}</h3>
       <details v-if="act.ground">
-        <summary>违反{{ act.ground.duty }}，看条文</summary>
+        <summary>违反{{ act.ground.duty }}，查看条文</summary>
         <p v-for="line in act.ground.paragraphs" :key="line" class="hint">{{ line }}</p>
       </details>
-      <div v-if="sentences.length > 1" class="chips" role="group" aria-label="笔录里的句子">
-        <p class="hint">点选笔录里属于这一项的句子：</p>
+      <div v-if="sentences.length > 1" class="chips" role="group" aria-label="笔录中的句子">
+        <p class="hint">点选笔录中属于该项的句子：</p>
         <button v-for="one in sentences" :key="one" type="button" class="chip sentence" :aria-pressed="act.facts.includes(one)" @click="toggle(act.key, one)">
           {{ one }}
         </button>
       </div>
-      <Entry label="这一项的事实" :value="act.facts" :lines="3" :save="told => setFacts(act.key, told)" />
-      <button type="button" class="plain" @click="change(was => ({ acts: was.acts.filter(one => one.key !== act.key) }))">去掉这一项</button>
+      <Entry label="该项的事实" :value="act.facts" :lines="3" :save="told => setFacts(act.key, told)" />
+      <button type="button" class="plain" @click="change(was => ({ acts: was.acts.filter(one => one.key !== act.key) }))">移除该项</button>
     </section>
     <section v-if="isAdding || acts.length === 0" class="card">
       <label class="field"><h3>违法行为</h3><input v-model="searchText" type="search" placeholder="例如：危废、未批先建、扬尘"></label>
       <button v-for="one in hits" :key="one.key" type="button" class="row ground" @click="addAct(one.key)">
         <span class="grow"><b>{{ one.name }}</b><span class="hint">{{ one.penalty }}</span></span>
       </button>
-      <p v-if="searchText && !hits.length" class="hint">没有找到，请换个说法。案由库里没有的，请立案后在案件里责令改正。</p>
+      <p v-if="searchText && !hits.length" class="hint">未找到，请更换关键词。如案由库中没有，请立案后在案件中责令改正。</p>
     </section>
-    <button v-else-if="acts.length < numerals.length" type="button" class="plain" @click="isAdding = true">还有别的违法行为</button>
+    <button v-else-if="acts.length < numerals.length" type="button" class="plain" @click="isAdding = true">添加其他违法行为</button>
     <section class="card">
-      <Entry label="改正内容" placeholder="写明做什么、做到什么程度" :value="draft.demand" :lines="3" :save="saver('demand')" />
-      <p class="hint">停产、限产、关闭和查封须经审批，不能写在这里。</p>
+      <Entry label="改正内容" placeholder="填写改正事项和应达到的要求" :value="draft.demand" :lines="3" :save="saver('demand')" />
+      <p class="hint">停产、限产、关闭和查封须经审批，不得在此填写。</p>
       <div class="chips">
         <button v-for="one in deadlines" :key="one.word" type="button" class="chip" :aria-pressed="draft.mendBy === one.day" @click="saver('mendBy')(one.day)">
           {{ one.word }}
         </button>
       </div>
       <Entry v-if="draft.mendBy" label="改正期限" type="date" :value="draft.mendBy" :save="saver('mendBy')" />
-      <Entry label="文号" placeholder="自动取号；纸质文书另印有编号时才填" :value="draft.number" :save="saver('number')" />
+      <Entry label="文号" placeholder="自动取号；纸质文书另印有编号时填写" :value="draft.number" :save="saver('number')" />
     </section>
   </div>
 </template>

@@ -23,9 +23,9 @@ onMounted(() => { if (linked()) refreshPapers().catch(() => {}) })
 <template>
   <Screen title="送达文书" back="/">
     <div class="pad">
-      <label v-if="toServe.length > 8" class="field">找当事人或者文号<input v-model="searchText" type="search"></label>
-      <h3>手机里有 {{ carriedPapers.length }} 份待送达</h3>
-      <p class="hint">请带上盖章的纸质件，回证在手机上签。{{ carried.now.value.at ? `${shortText(carried.now.value.at)} 更新。` : '' }}</p>
+      <label v-if="toServe.length > 8" class="field">查找当事人或文号<input v-model="searchText" type="search"></label>
+      <h3>手机中有 {{ carriedPapers.length }} 份待送达</h3>
+      <p class="hint">请携带盖章的纸质件，回证在手机上签署。{{ carried.now.value.at ? `${shortText(carried.now.value.at)} 更新。` : '' }}</p>
       <div v-if="carriedPapers.length" class="rows card">
         <RouterLink v-for="one in carriedPapers" :key="one.id" :to="`/serve/${one.id}`" class="row">
           <span class="grow"><b>{{ one.owner.party }}</b><span class="hint">{{ one.title }} {{ one.number }}</span></span><Icon name="next" :size="18" />
@@ -43,7 +43,7 @@ onMounted(() => { if (linked()) refreshPapers().catch(() => {}) })
       </template>
       <h3 v-if="servedIds.length">最近送达的</h3>
       <ServedState v-for="about in servedIds" :key="about" :about="about" />
-      <p class="hint">{{ wording.now.value ? '责令改正的条文在手机里：笔录封存后可以当场制作。' : '责令改正的条文尚未下载，请联网后打开一次。' }}</p>
+      <p class="hint">{{ wording.now.value ? '责令改正的条文已存入手机：笔录封存后可当场制作。' : '责令改正的条文尚未下载，请联网后打开一次。' }}</p>
     </div>
   </Screen>
 </template>

@@ -11,8 +11,8 @@ const count = computed(() => toServe.value.filter(one => one.sheet).length)
 <template>
   <div class="rows card">
     <RouterLink v-for="row in unserved" :key="row.id" :to="`/visits/${row.id}/order`" class="row">
-      <span class="grow"><b class="near">责令改正还没送达完</b>{{ nameOf(row) }}</span><Icon name="next" :size="18" />
+      <span class="grow"><b class="near">责令改正尚未送达完毕</b>{{ nameOf(row) }}</span><Icon name="next" :size="18" />
     </RouterLink>
-    <RouterLink to="/serve" class="row"><b class="grow">送达文书</b><span class="hint">带着 {{ count }} 份</span><Icon name="next" :size="18" /></RouterLink>
+    <RouterLink to="/serve" class="row"><b class="grow">送达文书</b><span class="hint">已携带 {{ count }} 份</span><Icon name="next" :size="18" /></RouterLink>
   </div>
 </template>

@@ -43,7 +43,7 @@ onMounted(async () => {
 })
 
 const toDoor = (to: Partial<Signing>) => run(async () => {
-  if (signing.value.marks.length > 0 && !confirm('已经有人签名。改动以后须重新签名，要改吗？')) return
+  if (signing.value.marks.length > 0 && !confirm('已有人签名。修改后须重新签名，是否修改？')) return
   await change({ ...to, marks: [], at: undefined, fix: undefined })
   strokes.value = []
   step.value = 'door'
@@ -58,7 +58,7 @@ const toSigning = () => run(async () => {
 })
 
 const sign = () => run(async () => {
-  if (strokes.value.flat().length < 24) throw new Hindrance('笔画太少，请写下姓名。')
+  if (strokes.value.flat().length < 24) throw new Hindrance('笔画太少，请书写完整姓名。')
   const [was, place] = [signing.value, here.value]
   const marks = [...was.marks, `data:image/png;base64,${base64(await (await pad.value!.picture(signer.value.name)).arrayBuffer())}`]
   if (isLastSigner.value) {
@@ -75,7 +75,7 @@ const sign = () => run(async () => {
 
 <template>
   <Screen :title="signing.left ? '留置送达' : '当场送达'" :back="back" white>
-    <template #aside><button type="button" class="plain" @click="isReading = !isReading">{{ isReading ? '回到签收' : '看全文' }}</button></template>
+    <template #aside><button type="button" class="plain" @click="isReading = !isReading">{{ isReading ? '回到签收' : '查看全文' }}</button></template>
     <div v-if="isReading" class="pad"><PaperText :sheet="paper.sheet" /></div>
     <template v-else>
       <div class="pad head">
@@ -107,7 +107,7 @@ const sign = () => run(async () => {
       <template v-else>
         <button type="button" class="button" @click="pad?.clear()">重写</button>
         <button type="button" class="button filled" :disabled="busy || !strokes.length" @click="sign">
-          <Icon name="check" />{{ isLastSigner ? '签好了，生成回证' : '签好了' }}
+          <Icon name="check" />{{ isLastSigner ? '签名完成，生成回证' : '签名完成' }}
         </button>
       </template>
     </template>

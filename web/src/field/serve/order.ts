@@ -66,28 +66,28 @@ export function lackOf(draft: Draft, wording: Wording, day: string) {
   const [words, grounds] = [partyWords[draft.form], holding(wording, draft.form, day)]
   return [
     !draft.name && draft.form !== 'individualBusiness' && `请填写当事人的${words.name}。`,
-    draft.form === 'naturalPerson' && /(公司|合作社|.{4}[厂场店站部坊点])$/.test(draft.name) && '这不像自然人的姓名。没有营业执照的，请填写实际经营者的姓名。',
+    draft.form === 'naturalPerson' && /(公司|合作社|.{4}[厂场店站部坊点])$/.test(draft.name) && '所填内容疑似不是自然人姓名。如无营业执照，请填写实际经营者的姓名。',
     !!words.representative && !draft.representative && `请填写${words.representative}。`,
-    draft.form !== 'naturalPerson' && isWrongCode(draft.creditCode) && '统一社会信用代码校验不对，请对照营业执照核对。',
+    draft.form !== 'naturalPerson' && isWrongCode(draft.creditCode) && '统一社会信用代码不正确，请对照营业执照核对。',
     ['naturalPerson', 'individualBusiness'].includes(draft.form) && isMistyped(draft.idNumber) && '身份证号码校验不对，请对照证件核对。',
     !draft.address && `请填写${words.address}。`,
     draft.acts.length === 0 && '请选择违法行为。',
-    draft.acts.some(act => grounds.every(one => one.key !== act.key)) && '所选的条款今天不适用，或者不适用于这一类当事人，请去掉后重选。',
-    draft.acts.some(act => !act.facts) && '请点选或者写明每项违法行为的事实。',
-    !draft.demand && '请写明改正内容。',
-    /停产整[治顿]|停业整[治顿]|限制生产|责令(停产|停业|关闭)/.test(draft.demand) && '停产、限产和关闭须立案后由局领导决定，不能当场责令。请只写要改正什么。',
+    draft.acts.some(act => grounds.every(one => one.key !== act.key)) && '所选的条款今日不适用，或不适用于该类当事人，请移除后重新选择。',
+    draft.acts.some(act => !act.facts) && '请点选或填写每项违法行为的事实。',
+    !draft.demand && '请填写改正内容。',
+    /停产整[治顿]|停业整[治顿]|限制生产|责令(停产|停业|关闭)/.test(draft.demand) && '停产、限产和关闭须立案后由局领导决定，不能当场责令。请仅填写改正事项。',
     draft.demand.length > 1000 && '改正内容不超过 1000 字。',
-    [draft.name, draft.representative, draft.number].some(text => text.length > 100) && '名称、姓名和文号都不超过 100 字。',
-    isOfSeries(draft.number, wording) && '本局的文号由系统给出，手填会重号。请清空“文号”，再把系统给出的文号写在纸质文书上。',
-    !!draft.mendBy && (draft.mendBy < day || !(toMillis(draft.mendBy) <= toMillis(day) + 366 * DAY)) && '改正期限应在今天到一年以内。',
+    [draft.name, draft.representative, draft.number].some(text => text.length > 100) && '名称、姓名和文号均不得超过 100 字。',
+    isOfSeries(draft.number, wording) && '本局的文号由系统生成，手工填写会造成重号。请清空“文号”，再将系统生成的文号填写在纸质文书上。',
+    !!draft.mendBy && (draft.mendBy < day || !(toMillis(draft.mendBy) <= toMillis(day) + 366 * DAY)) && '改正期限应在今日起一年以内。',
   ].find(Boolean) || undefined
 }
 
 /** Warnings about entries that are usually mistakes, but may be intended. */
 export const doubtsOf = ({ acts, demand }: Draft) => [
-  ...new Set(acts.map(act => act.facts)).size < acts.length ? ['有两项违法行为写的是同一段事实。没有点错句子吗？'] : [],
+  ...new Set(acts.map(act => act.facts)).size < acts.length ? ['两项违法行为引用了同一段事实，是否确认无误？'] : [],
   ...(/停产|停业|限产|停止(生产|经营)|关停|取缔|查封|扣押|罚款/.exec(demand) ?? []).slice(0, 1)
-    .map(word => `改正内容里有“${word}”。处罚和强制措施不能当场责令。确实不是这个意思，仍要生成吗？`),
+    .map(word => `改正内容中有“${word}”。处罚和强制措施不能当场责令。如确无此意，是否继续生成？`),
 ]
 
 function partyLines(draft: Draft, name: string, isPerson: boolean) {

@@ -20,7 +20,7 @@ const visit: Visited = {
   crew: [{ name: '陶雨桐', certificate: '27100012' }, { name: '柏志强', certificate: '27100013' }],
 }
 const draft: Draft = {
-  form: 'legalPerson', name: '顺达公司', creditCode: '', representative: '丁大山', idNumber: '', address: '桥北', acts: [{ key: 'ledger', facts: '没有台账' }],
+  form: 'legalPerson', name: '顺达公司', creditCode: '', representative: '丁大山', idNumber: '', address: '桥北', acts: [{ key: 'ledger', facts: '无台账' }],
   demand: '建立台账', mendBy: '', number: '',
 }
 const made = (change: Partial<Draft>) => orderOf('o', { ...draft, ...change }, visit, wording, toMillis('2026-12-31T16:05:00Z'))
@@ -37,7 +37,7 @@ describe('an order to rectify', () => {
   it('takes no typed number of a series that the server counts', () => {
     const lack = (number: string) => lackOf({ ...draft, number }, wording, '2027-01-01')
     for (const number of ['演环责改〔2027〕5号', '演环责改字[2027]第005号', '演环责改（２０２７）5', '演环责改 2027 5号', '演环(商州)罚【2027】1号'])
-      expect(lack(number)).toContain('手填会重号')
+      expect(lack(number)).toContain('手工填写会造成重号')
     expect(['', 'No.0020271', '演环现改〔2027〕5号'].map(lack)).toEqual([undefined, undefined, undefined])
   })
 
@@ -70,14 +70,14 @@ describe('an order to rectify', () => {
   })
 
   it.each<[Partial<Draft>, string]>([
-    [{ form: null }, '类别'], [{ form: 'naturalPerson' }, '不像自然人'], [{ acts: [{ key: 'repealed', facts: '有' }] }, '不适用'],
+    [{ form: null }, '类别'], [{ form: 'naturalPerson' }, '疑似不是自然人'], [{ acts: [{ key: 'repealed', facts: '有' }] }, '不适用'],
     [{ form: 'individualBusiness', acts: [{ key: 'discharge', facts: '有' }] }, '不适用'], [{ mendBy: '2026-12-31' }, '期限'], [{ mendBy: '2072-01-05' }, '期限'],
     [{ demand: '立即停产整治' }, '不能当场责令'],
   ])('is not made with %j', (change, why) => expect(lackOf({ ...draft, ...change }, wording, '2027-01-01')).toContain(why))
 
   it('asks back about the same facts twice, and about words of a penalty', () => {
     expect(doubtsOf({ ...draft, demand: '关闭旁路阀门' })).toEqual([])
-    expect(doubtsOf({ ...draft, acts: [...draft.acts, { key: 'discharge', facts: '没有台账' }], demand: '立即停止生产' }))
+    expect(doubtsOf({ ...draft, acts: [...draft.acts, { key: 'discharge', facts: '无台账' }], demand: '立即停止生产' }))
       .toEqual([expect.stringContaining('同一段事实'), expect.stringContaining('“停止生产”')])
   })
 

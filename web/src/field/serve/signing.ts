@@ -36,17 +36,17 @@ export const relationOf = ({ capacity, detail }: Signing) =>
 export const lackOf = (it: Signing, me: string) => [
   !it.capacity && '请选择收件人的身份。',
   // 民事诉讼法 art 89, and art 132 of its interpretation.
-  it.left && it.capacity === agent && '代理人拒收的不能留置，请向当事人送达。当事人指定他代收的，请选“指定的代收人”。',
+  it.left && it.capacity === agent && '代理人拒收时不能留置，请向当事人送达。如当事人指定其代收，请选择“指定的代收人”。',
   !it.receiver && '请填写收件人姓名。',
   !!detailWord(it.capacity) && !it.detail && `请填写${detailWord(it.capacity)}。`,
   !it.place && '请填写送达地点。',
   !it.colleague && '请选择另一名送达人。',
-  it.left && !it.reason && '请写明拒收理由。',
-  it.left && !it.witness && it.photos.length === 0 && '留置送达须有见证人，或者拍下送达过程。',
+  it.left && !it.reason && '请填写拒收理由。',
+  it.left && !it.witness && it.photos.length === 0 && '留置送达须有见证人，或拍摄送达过程。',
   it.left && !!it.witness && !it.witnessOf && '请填写见证人的单位和职务。',
   it.left && [it.receiver, it.colleague, me].includes(it.witness) && '收件人和送达人不能作见证人。',
-  [it.receiver, it.detail, it.witness, it.witnessOf].some(text => text.length > 50) && '姓名、职务和单位都不超过 50 字。',
-  [it.place, it.reason].some(text => text.length > 200) && '地点和拒收理由都不超过 200 字。',
+  [it.receiver, it.detail, it.witness, it.witnessOf].some(text => text.length > 50) && '姓名、职务和单位均不得超过 50 字。',
+  [it.place, it.reason].some(text => text.length > 200) && '地点和拒收理由均不得超过 200 字。',
 ].find(Boolean) || undefined
 
 /** The signers in signing order. The officers come last, since they attest what has happened. */

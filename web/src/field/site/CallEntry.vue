@@ -6,6 +6,6 @@ defineProps<{ taskId: string }>()
 
 <template>
   <RouterLink :to="`/site/${taskId}/call`" class="row">
-    <Icon name="film" /><span class="grow"><b>视频连线</b><span class="hint">请指挥台看现场，需要网络</span></span><Icon name="next" />
+    <Icon name="film" /><span class="grow"><b>视频连线</b><span class="hint">请指挥台查看现场，需联网</span></span><Icon name="next" />
   </RouterLink>
 </template>

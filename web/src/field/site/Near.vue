@@ -17,7 +17,7 @@ const { busy, run } = useBusy()
 function stateOf(otherId: string) {
   if (messagesOf(id).some(one => one.otherTaskId === otherId)) return '已申请'
   const letter = lettersOf(id).find(one => one.kind === 'along' && one.otherTaskId === otherId)
-  return letter && (isRefused(letter) ? '没有受理' : '申请待发')
+  return letter && (isRefused(letter) ? '未受理' : '申请待发')
 }
 const requestTask = (other: Schemas['ReadTripsNearTask']) =>
   run(() => write(id, { kind: 'along', otherTaskId: other.id, text: `申请顺路办理 ${other.number} ${other.target}` }))
@@ -27,8 +27,8 @@ const requestTask = (other: Schemas['ReadTripsNearTask']) =>
   <Screen title="附近" back="/site">
     <div v-if="trip && rules" class="pad">
       <p class="hint">{{ plainText(trip.target) }}周围 {{ metresText(rules.nearbyMetres) }}内，直线距离。</p>
-      <h3>尚未派人的任务</h3>
-      <p class="hint">{{ trip.tasks.length ? '申请送到负责派发的人员；派给您之后才能入企检查。' : '没有。' }}</p>
+      <h3>尚未派发的任务</h3>
+      <p class="hint">{{ trip.tasks.length ? '申请将发送给负责派发的人员；派发给您后方可入企检查。' : '暂无。' }}</p>
       <ul v-if="trip.tasks.length" class="rows card">
         <li v-for="one in trip.tasks" :key="one.id" class="row">
           <span class="grow">
@@ -49,8 +49,8 @@ const requestTask = (other: Schemas['ReadTripsNearTask']) =>
           <span>{{ metresText(one.metres) }}</span>
         </li>
       </ul>
-      <p v-else class="hint">没有。</p>
+      <p v-else class="hint">暂无。</p>
     </div>
-    <p v-else class="pad hint">这项任务已经不在手机里。</p>
+    <p v-else class="pad hint">该任务已不在手机中。</p>
   </Screen>
 </template>

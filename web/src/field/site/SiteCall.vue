@@ -29,7 +29,7 @@ useLive('video-calls', () => void pastCalls.reload())
 const marks = computed(() => pastCalls.data.value?.calls.flatMap(one => [...one.marks].reverse()) ?? [])
 const blockReason = computed(() => {
   if (current.value) return '您正在另一项任务上连线，请先挂断。'
-  return online.value ? media.data.value?.missing : '现在离线，不能视频连线。可以打电话；拍照和录像照常保存在手机里。'
+  return online.value ? media.data.value?.missing : '当前离线，无法视频连线。可拨打电话；拍照和录像照常保存在手机中。'
 })
 
 const startCall = () => run(() => start(id))
@@ -48,8 +48,8 @@ const startCall = () => run(() => start(id))
         <p v-else-if="unanswered" class="note">指挥台无人接听。画面仍在传送，标记照常留存。</p>
       </template>
       <p v-else-if="blockReason" class="note">{{ blockReason }}</p>
-      <p v-else>把画面和声音传给指挥台，并听到对方说话。只有您能开启；请先告知在场的人正在录音录像。</p>
-      <p class="hint">连线时可以继续填写检查记录。按“标记”，前 30 秒和后 15 秒留作证据；其余的一天后删除。</p>
+      <p v-else>将画面和声音传至指挥台并进行通话。仅限本人开启；请先告知在场人员正在录音录像。</p>
+      <p class="hint">连线时可继续填写检查记录。按“标记”，前 30 秒和后 15 秒留作证据；其余内容一天后删除。</p>
       <div v-if="marks.length" class="rows card">
         <div v-for="one in marks" :key="one.id" class="row">
           <span class="grow">
@@ -62,7 +62,7 @@ const startCall = () => run(() => start(id))
       <button v-if="!isInCall" type="button" class="button filled" :disabled="busy || !!blockReason" @click="startCall">呼叫指挥台</button>
       <template v-else>
         <button type="button" class="button" :aria-pressed="muted" @click="muted = !muted">{{ muted ? '已静音' : '静音' }}</button>
-        <button v-if="unanswered" type="button" class="button filled" :disabled="busy" @click="run(() => ring(id).then(refresh))">再呼一次</button>
+        <button v-if="unanswered" type="button" class="button filled" :disabled="busy" @click="run(() => ring(id).then(refresh))">重新呼叫</button>
         <RouterLink v-else :to="back" class="button filled">收起，继续检查</RouterLink>
       </template>
     </template>

@@ -29,15 +29,15 @@ watch(() => messages.value.length + unsentLetters.value.length, () => nextTick((
       <a v-if="trip?.officePhone" :href="`tel:${trip.officePhone}`" class="plain" @click="write(id, { kind: 'call', text: '呼叫单位' })"><Icon name="call" />单位</a>
     </template>
     <div class="pad">
-      <p v-if="!messages.length && !unsentLetters.length" class="hint">暂无消息。这里的消息和拨出的电话都记入任务的办理记录。</p>
+      <p v-if="!messages.length && !unsentLetters.length" class="hint">暂无消息。此处的消息和拨出的电话都记入任务的办理记录。</p>
       <Bubbles :messages="messages" side="crew">
         <li v-for="one in unsentLetters" :key="one.id" class="own">
-          <p :class="isRefused(one) ? 'bad' : 'near'">{{ shortText(one.at) }} {{ isRefused(one) ? '没有送达' : '待发' }}</p>
+          <p :class="isRefused(one) ? 'bad' : 'near'">{{ shortText(one.at) }} {{ isRefused(one) ? '未送达' : '待发' }}</p>
           <p class="written">{{ plainText(one.text) }}</p>
           <NotTaken :some="[one]"><button type="button" class="plain" @click="discard(one.id)">删除</button></NotTaken>
         </li>
       </Bubbles>
-      <p v-if="!online" class="note">现在离线：收不到新消息；写下的存在手机里，联网后自动发出。</p>
+      <p v-if="!online" class="note">当前离线，无法接收新消息；已输入的消息暂存于手机，联网后自动发送。</p>
     </div>
     <template #actions><Writer :send="text => write(id, { kind: 'text', text })" /></template>
   </Screen>

@@ -35,7 +35,7 @@ const drawing = computed(() => {
 </script>
 
 <template>
-  <svg v-if="drawing" :viewBox="`0 0 ${width} ${height}`" role="img" aria-label="轨迹示意图，上为北，圆圈是厂区围栏">
+  <svg v-if="drawing" :viewBox="`0 0 ${width} ${height}`" role="img" aria-label="轨迹示意图，上为北，圆圈为厂区围栏">
     <circle v-if="drawing.fence" v-bind="drawing.fence" class="fence" />
     <polyline v-for="(line, at) in drawing.lines" :key="at" :points="line" />
     <circle v-for="(end, at) in drawing.ends" :key="at" v-bind="end" r="3.5" class="end" />

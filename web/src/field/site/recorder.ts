@@ -59,7 +59,7 @@ export async function record(taskId?: string) {
 async function stopTrack(taskId: string) {
   if (recording.value !== taskId) return
   await record()
-  say('这项任务不再记录位置，轨迹已关闭。', true)
+  say('该任务不再记录位置，轨迹已关闭。', true)
 }
 onTrackOver(taskId => void stopTrack(taskId))
 

@@ -20,7 +20,7 @@ const connection = shallowRef<Connection>()
 
 export const unanswered = computed(() => !!known.value && !known.value.rings && !known.value.answererName)
 export const flowing = computed(() => connection.value?.state.value === 'live' && online.value && !taken.value)
-export const trouble = computed(() => (online.value ? connection.value?.trouble.value : '网络断了。恢复后自动接上；这期间的画面传不出去，也不会留存。'))
+export const trouble = computed(() => (online.value ? connection.value?.trouble.value : '网络已中断，恢复后自动重连；其间的画面无法传送，也不会留存。'))
 export const status = computed(() => {
   if (taken.value) return '画面已暂停'
   if (!flowing.value) return trouble.value ? '已中断，正在重连' : '正在连接'
@@ -30,13 +30,13 @@ export const status = computed(() => {
 
 watchEffect(() => camera.value?.getAudioTracks().forEach((track) => { track.enabled = !muted.value }))
 watch(() => connection.value?.state.value, (state) => { if (state === 'refused') hangUp(connection.value!.trouble.value) })
-watch(unanswered, (nobody) => { if (nobody) say('指挥台无人接听。画面仍在传送，可以再呼一次，或者挂断后打电话。', true) })
+watch(unanswered, (nobody) => { if (nobody) say('指挥台无人接听。画面仍在传送，可重新呼叫，或挂断后打电话。', true) })
 
 async function openCamera() {
   try {
     return await navigator.mediaDevices.getUserMedia({ audio: microphone, video: { facingMode: 'environment', width: 1280, height: 720, frameRate: 15 } })
   } catch (fault) {
-    throw new Hindrance(deviceTrouble(fault, '摄像头或者麦克风'))
+    throw new Hindrance(deviceTrouble(fault, '摄像头或麦克风'))
   }
 }
 
@@ -83,15 +83,15 @@ export async function refresh() {
   const answer = polledCall && await getUnattended(`/api/tasks/${polledCall.taskId}/video-calls`).catch(() => undefined)
   if (!answer || polledCall !== current.value) return
   known.value = answer.calls.find(one => one.id === polledCall.id)
-  if (known.value?.ending) hangUp(`连线已经结束：${plainText(known.value.ending)}。`)
+  if (known.value?.ending) hangUp(`连线已结束：${plainText(known.value.ending)}。`)
 }
 
 export async function mark() {
   const { taskId, id } = current.value!
   await call('POST', `/api/tasks/${taskId}/video-calls/${id}/marks`).catch((fault: unknown) => {
-    throw fault instanceof Problem && fault.status === 0 ? new Hindrance('网络断了，没有标记上。要留证据的，请直接拍照或者录像。') : fault
+    throw fault instanceof Problem && fault.status === 0 ? new Hindrance('网络已中断，标记失败。如需留存证据，请直接拍照或录像。') : fault
   })
-  say('已标记，请再对准 15 秒')
+  say('已标记，请继续对准 15 秒')
 }
 
 let unreportedCall: typeof current.value

@@ -61,7 +61,7 @@ async function saveToRecord() {
   leaveField()
   await storedSketch.change()
   if (!storedSketch.now.value.changed || book.visit.closedAt) return
-  if (book.visit.signatures.length > 0 && !confirm('已经有人签字。把改过的图存入笔录，须重新读全文、重新签字。要存吗？')) return
+  if (book.visit.signatures.length > 0 && !confirm('已有人签字。保存修改后的示意图，须重新阅读全文并签字，是否保存？')) return
   const currentFileId = shapes.value.length > 0 ? await storePicture() : undefined
   for (const { fileId, left, subject } of book.visit.exhibits.filter(one => one.itemId === sketchItem))
     if (!subject || left !== (fileId !== currentFileId))
@@ -69,7 +69,7 @@ async function saveToRecord() {
   await storedSketch.change(was => ({ ...was, changed: false }))
 }
 
-onBeforeRouteLeave(() => saveToRecord().then(() => true, (thrown: unknown) => { complain(thrown); return confirm('示意图没有存入笔录。仍然离开吗？') }))
+onBeforeRouteLeave(() => saveToRecord().then(() => true, (thrown: unknown) => { complain(thrown); return confirm('示意图未存入笔录。是否离开？') }))
 </script>
 
 <template>
@@ -81,9 +81,9 @@ onBeforeRouteLeave(() => saveToRecord().then(() => true, (thrown: unknown) => { 
       <canvas ref="canvas" :width="side" :height="height" role="img" aria-label="绘图区" @pointerdown="onPointerDown" @pointermove="onPointerMove"
         @pointerup="onPointerUp"
         @pointercancel="draftShape = undefined" />
-      <Entry v-if="lastShape" :key="shapes.length" :label="`标注刚画的${tools[lastShape.tool]}`" placeholder="名称、距离或者数量" :value="lastShape.label"
+      <Entry v-if="lastShape" :key="shapes.length" :label="`标注刚画的${tools[lastShape.tool]}`" placeholder="名称、距离或数量" :value="lastShape.label"
         :save="labelSaver(shapes.length - 1)" />
-      <p v-else class="hint">上方是北。房屋、道路和流向用手指拖出来，其他的点一下。</p>
+      <p v-else class="hint">上方为北。房屋、道路和流向请用手指拖动绘制，其他图形点击即可添加。</p>
     </div>
     <template #actions>
       <button type="button" class="button" :disabled="!lastShape" @click="changeShapes(all => all.slice(0, -1))">撤销一步</button>

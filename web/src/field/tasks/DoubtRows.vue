@@ -10,7 +10,7 @@ defineProps<{ details: Schemas['DoubtDetails'] }>()
     <b>{{ row.place }}</b>
     <span>{{ row.cells.join('，') }}</span>
   </span>
-  <span v-if="!details.rows.length" class="hint">依据的表格已经撤销，各行见线索所附的比对表。</span>
+  <span v-if="!details.rows.length" class="hint">依据的表格已撤销，各行见线索所附的比对表。</span>
   <span v-else-if="details.rowCount > details.rows.length" class="hint">共 {{ details.rowCount }} 行，其余见比对表。</span>
   <span v-if="details.explanations.length" class="line">
     <b>可能的正常原因</b>

@@ -50,7 +50,7 @@ const checkPoints = computed((): CheckPoint[] => {
       text: [rest !== shortTitle && rest, instruction && `要求：${instruction}`].filter(Boolean).join('\n'),
     }] : [],
     ...(look?.doubts ?? []).filter(one => !facts.includes(one.text)).map(one => ({ title: one.title, text: one.text, late: '', details: one.details })),
-    ...look?.toSample?.length ? [{ title: '建议手工采样', text: `${look.toSample.join('、')}：平时波动大，自动核查看不出数值减半。`, late: '' }] : [],
+    ...look?.toSample?.length ? [{ title: '建议手工采样', text: `${look.toSample.join('、')}：平时波动大，自动核查无法识别数值减半。`, late: '' }] : [],
     ...(look?.problems ?? []).map(one => ({
       title: `上次的问题，${one.state}`, text: `${one.matter}${one.demand ? `\n要求：${one.demand}` : ''}`,
       late: one.by && one.by < dateText(now()) ? readClock(one.by, now()).word : '',
@@ -69,9 +69,9 @@ const accept = () => run(async () => { await call('POST', `/api/tasks/${id}/acce
 <template>
   <Screen :title="job?.target ?? '任务'" back="/" white>
     <template #aside>
-      <a v-if="job?.known.siteContactPhone" :href="`tel:${job.known.siteContactPhone}`" class="plain" aria-label="给企业打电话"><Icon name="call" /></a>
+      <a v-if="job?.known.siteContactPhone" :href="`tel:${job.known.siteContactPhone}`" class="plain" aria-label="致电企业"><Icon name="call" /></a>
     </template>
-    <p v-if="!job" class="pad hint">{{ pack ? '这项任务已经办完，或者改派给了别人。' : '正在打开…' }}</p>
+    <p v-if="!job" class="pad hint">{{ pack ? '该任务已办结或已改派他人。' : '正在打开…' }}</p>
     <template v-else>
       <div class="pad">
         <h2>{{ headline(job) }}</h2>
@@ -81,7 +81,7 @@ const accept = () => run(async () => { await call('POST', `/api/tasks/${id}/acce
             {{ shortText(toMillis(series.outlet.from) + 72 * 3_600_000) }}
           </p>
           <Curve :series="series" :height="180" />
-          <p class="hint">{{ series.factor.bound!.period }}限值；自动监测的原始小时值，未经审核{{ missingHours ? `，${missingHours} 个小时没有有效数据` : '' }}。</p>
+          <p class="hint">{{ series.factor.bound!.period }}限值；自动监测的原始小时值，未经审核{{ missingHours ? `，${missingHours} 个小时无有效数据` : '' }}。</p>
           <div v-if="allSeries.length > 1" class="chips factors">
             <button v-for="(one, at) in allSeries" :key="at" type="button" class="chip" :aria-pressed="at === chosenIndex" @click="chosenIndex = at">
               {{ job.outlets.length > 1 ? one.outlet.name.split(' ')[0] : '' }} {{ one.factor.name }}{{ one.over ? ` ${one.over}` : '' }}
@@ -99,7 +99,7 @@ const accept = () => run(async () => { await call('POST', `/api/tasks/${id}/acce
         </li>
         <li v-for="(picture, at) in job.cause?.pictures" :key="picture" class="row">
           <img v-if="online" :src="`/api/files/${picture}`" :alt="`线索图片 ${at + 1}`" class="seen">
-          <span v-else class="hint">线索图片 {{ at + 1 }}，联网后可以看。</span>
+          <span v-else class="hint">线索图片 {{ at + 1 }}，联网后可查看。</span>
         </li>
         <li v-for="one in job.look?.steps ?? []" :key="one.name" class="row">
           <span class="grow">
@@ -109,7 +109,7 @@ const accept = () => run(async () => { await call('POST', `/api/tasks/${id}/acce
         </li>
         <li v-for="one in job.look?.visits" :key="one.number" class="row">
           <span class="grow">
-            <span>{{ dayText(one.at) }}查过，{{ one.found === null ? '待监测结果' : one.found ? '发现问题' : '没有发现问题' }}</span>
+            <span>{{ dayText(one.at) }}检查过，{{ one.found === null ? '待监测结果' : one.found ? '发现问题' : '未发现问题' }}</span>
             <span v-if="one.found && !job.look?.problems.some(open => one.violation.includes(open.matter))"
               class="hint written">{{ one.violation }}{{ one.measures }}</span>
           </span>
@@ -126,15 +126,15 @@ const accept = () => run(async () => { await call('POST', `/api/tasks/${id}/acce
     </template>
     <template v-if="job" #actions>
       <RouterLink v-if="openNotebook" :to="`/visits/${openNotebook.id}`" class="button filled">继续检查<Icon name="onward" /></RouterLink>
-      <p v-else-if="job.recused" class="bad">{{ job.recused }}已申报对这家企业回避，不能参加检查。请派发人改派，再更新任务。</p>
+      <p v-else-if="job.recused" class="bad">{{ job.recused }}已申报对该企业回避，不能参加检查。请派发人改派，再更新任务。</p>
       <template v-else>
         <p v-if="job.unsigned" class="near">{{ job.unsigned }}</p>
-        <p v-if="isEarly" class="near">批准的检查日期是{{ dayText(job.visitOn) }}。今天查的，笔录须负责人同意才能入卷。</p>
-        <p v-if="job.record" class="hint">笔录 {{ job.record }} 已在别处开始。</p>
-        <button v-if="job.record || !isLeader" type="button" class="button" :disabled="busy" @click="begin(true)">{{ job.record ? '另起笔录' : '我写笔录' }}</button>
-        <button v-if="job.record" type="button" class="button filled" :disabled="busy" @click="begin(false)">我来拍照协助</button>
+        <p v-if="isEarly" class="near">批准的检查日期为{{ dayText(job.visitOn) }}。如今日检查，笔录须经负责人同意方可入卷。</p>
+        <p v-if="job.record" class="hint">笔录 {{ job.record }} 已在其他设备开始。</p>
+        <button v-if="job.record || !isLeader" type="button" class="button" :disabled="busy" @click="begin(true)">{{ job.record ? '另起笔录' : '制作笔录' }}</button>
+        <button v-if="job.record" type="button" class="button filled" :disabled="busy" @click="begin(false)">协助拍照</button>
         <RouterLink v-else-if="!isLeader" to="/scan" class="button filled"><Icon name="scan" />扫同事的码</RouterLink>
-        <button v-else type="button" class="button filled" :disabled="busy" @click="begin(true)"><Icon name="place" />我到了，开始检查</button>
+        <button v-else type="button" class="button filled" :disabled="busy" @click="begin(true)"><Icon name="place" />已到达，开始检查</button>
       </template>
     </template>
   </Screen>

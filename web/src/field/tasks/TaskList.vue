@@ -56,11 +56,11 @@ const describeJob = (job: Job) => [
   <Screen>
     <div class="pad">
       <div class="line">
-        <h2>{{ !pack ? '任务' : dueJobs.length + openNotebooks.length ? `今天 ${dueJobs.length + openNotebooks.length} 件` : '今天没有任务' }}</h2>
+        <h2>{{ !pack ? '任务' : dueJobs.length + openNotebooks.length ? `今天 ${dueJobs.length + openNotebooks.length} 件` : '今日暂无任务' }}</h2>
         <button v-if="online" type="button" class="plain" :disabled="busy" @click="update">更新</button>
       </div>
-      <RouterLink v-if="online && signedOut" to="/outbox" class="note">登录已过期，任务没有更新。点这里重新登录。</RouterLink>
-      <p v-if="!pack" class="hint">{{ online ? '正在下载任务和资料…' : '任务尚未下载。请到有信号的地方打开一次。' }}</p>
+      <RouterLink v-if="online && signedOut" to="/outbox" class="note">登录已过期，任务未更新。点击此处重新登录。</RouterLink>
+      <p v-if="!pack" class="hint">{{ online ? '正在下载任务和资料…' : '任务尚未下载。请联网后打开本应用。' }}</p>
 
       <Sightings open />
       <div v-for="row in openNotebooks" :key="row.id" class="card">
@@ -98,9 +98,9 @@ const describeJob = (job: Job) => [
       </div>
       <PapersRow v-if="pack" />
       <Sightings />
-      <p v-if="pack?.more" class="note">另有 {{ pack.more }} 件任务没有下载，办完前面的会自动补上。</p>
-      <p v-if="pack && now() - toMillis(pack.madeAt) > 7 * DAY" class="note">资料是 {{ dayText(pack.madeAt) }} 的，任务和限值可能已经变了。请尽快联网更新。</p>
-      <p v-else-if="pack" class="with-icon hint"><Icon name="check" />资料在手机里，{{ shortText(pack.madeAt) }} 更新</p>
+      <p v-if="pack?.more" class="note">另有 {{ pack.more }} 件任务未下载，办结前面的任务后自动下载。</p>
+      <p v-if="pack && now() - toMillis(pack.madeAt) > 7 * DAY" class="note">资料更新于 {{ dayText(pack.madeAt) }}，任务和限值可能已变化。请尽快联网更新。</p>
+      <p v-else-if="pack" class="with-icon hint"><Icon name="check" />资料已存入手机，{{ shortText(pack.madeAt) }} 更新</p>
     </div>
     <template #actions><FoundButton /></template>
   </Screen>

@@ -29,10 +29,10 @@ export function headline(job: Job) {
   if (job.look?.over.length) return `近七天有 ${job.look.over.length} 天超出限值`
   if (job.cause) return job.cause.words
   if (doubt) return doubt.title + (others.length ? `，另有 ${others.length} 个数据疑点` : '')
-  if (overdueCount) return `${overdueCount} 项整改已经逾期`
+  if (overdueCount) return `${overdueCount} 项整改已逾期`
   if (job.look?.problems.length) return `此前发现的 ${job.look.problems.length} 个问题尚未销号`
   if (job.look?.complaints.length) return `附近有 ${job.look.complaints.length} 件投诉`
-  if (!first && job.outlets.some(outlet => outlet.factors.some(factor => factor.bound))) return '近三天没有有效的自动监测数据'
-  if (first?.factor.hours.some(hour => hour !== null && hour > first.factor.bound!.upper)) return `${first.factor.name}有的小时值高于日均值限值`
-  return job.look ? '没有异常，按清单查' : '按清单查'
+  if (!first && job.outlets.some(outlet => outlet.factors.some(factor => factor.bound))) return '近三天无有效的自动监测数据'
+  if (first?.factor.hours.some(hour => hour !== null && hour > first.factor.bound!.upper)) return `${first.factor.name}部分小时值高于日均值限值`
+  return job.look ? '无异常，请按清单检查' : '按清单查'
 }

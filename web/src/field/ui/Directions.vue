@@ -17,7 +17,7 @@ const isOpen = ref(false)
           <h3>去{{ name }}</h3>
           <a v-for="{ program, link } in directions({ longitude, latitude }, name)" :key="program" :href="link" class="button" rel="noreferrer"
             :target="link.startsWith('https') ? '_blank' : undefined">{{ program }}</a>
-          <p class="hint">点了没有反应，是手机没装这个地图，请换一个。</p>
+          <p class="hint">如点击后无反应，说明手机未安装该地图应用，请选择其他地图。</p>
           <button type="button" class="plain" @click="isOpen = false">关闭</button>
         </div>
       </div>

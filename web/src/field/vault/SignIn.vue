@@ -26,7 +26,7 @@ async function enterDemo() {
 }
 
 async function submitPassword() {
-  if (asksTwice.value && newPassword.value !== repeatedPassword.value) throw new Hindrance('两次输入的新口令不一样，请重新输入。')
+  if (asksTwice.value && newPassword.value !== repeatedPassword.value) throw new Hindrance('两次输入的新密码不一致，请重新输入。')
   await changePassword(password.value, newPassword.value).catch((thrown: unknown) => {
     const fault = thrown instanceof Problem && Object.values(thrown.errors).flat()[0]
     throw fault ? new Hindrance(fault) : thrown
@@ -40,7 +40,7 @@ async function submitSignIn() {
   } catch (thrown) {
     code.value = ''
     if (thrown instanceof Problem && thrown.code === 'code-wanted') { codeHint.value = thrown.title; return }
-    if (thrown instanceof Problem && thrown.code === 'sign-in-failed') codeHint.value ||= '没有设置动态码的不用填。'
+    if (thrown instanceof Problem && thrown.code === 'sign-in-failed') codeHint.value ||= '未设置动态码时无需填写。'
     throw thrown
   }
 }
@@ -48,15 +48,15 @@ async function submitSignIn() {
 
 <template>
   <form v-if="isPasswordDue" class="card" @submit.prevent="run(submitPassword)">
-    <p>首次登录或者口令到期，请设一个新的登录口令。在电脑上登录也用它。</p>
-    <label class="field">新口令<input v-model="newPassword" type="password" autocomplete="new-password" required></label>
-    <label v-if="asksTwice" class="field">再填一次新口令<input v-model="repeatedPassword" type="password" autocomplete="new-password" required></label>
+    <p>首次登录或密码到期，请设置新的登录密码。电脑端登录使用同一密码。</p>
+    <label class="field">新密码<input v-model="newPassword" type="password" autocomplete="new-password" required></label>
+    <label v-if="asksTwice" class="field">再次输入新密码<input v-model="repeatedPassword" type="password" autocomplete="new-password" required></label>
     <button class="button filled" :disabled="busy">修改并登录</button>
     <button type="button" class="plain" @click="isPasswordDue = false">回到登录</button>
   </form>
   <form v-else class="card" @submit.prevent="run(submitSignIn)">
     <label class="field">账号<input v-model="name" autocomplete="username" autocapitalize="none" required></label>
-    <label class="field">口令<input v-model="password" type="password" autocomplete="current-password" required></label>
+    <label class="field">密码<input v-model="password" type="password" autocomplete="current-password" required></label>
     <template v-if="codeHint">
       <label class="field">动态码或恢复码<input v-model="code" autocomplete="one-time-code" autocapitalize="characters" maxlength="40"></label>
       <p class="hint" role="status">{{ codeHint }}</p>

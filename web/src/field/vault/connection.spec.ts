@@ -78,7 +78,7 @@ it('keeps a live query alive', async () => {
 
 it('takes neither a full phone nor one unreadable row for a lost connection', async () => {
   vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementationOnce(() => { throw new DOMException('', 'QuotaExceededError') })
-  await expect(photo()).rejects.toThrow('手机空间满了')
+  await expect(photo()).rejects.toThrow('手机空间已满')
   vi.spyOn(IDBObjectStore.prototype, 'get').mockImplementation(lost)
   await expect(app.store.parts.get(['file', 0])).rejects.toThrow()
   expect(app.disconnected.value).toBe(false)

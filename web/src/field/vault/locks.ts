@@ -14,7 +14,7 @@ export async function byPin(pin: string, salt: Bytes) {
 export const mayHavePasskey = async () => !/^[\d.]+$|:/.test(location.hostname) && 'PublicKeyCredential' in window
   && await PublicKeyCredential.isUserVerifyingPlatformAuthenticatorAvailable()
 
-const throwUnverified = () => { throw new Hindrance('没有通过指纹或面容验证，请再试一次。') }
+const throwUnverified = () => { throw new Hindrance('未通过指纹或面容验证，请再试一次。') }
 
 /** The secret that a passkey derives from the salt (PRF); the passkey itself stays in the phone's secure part. */
 export async function byPasskey(credential: Bytes, salt: Bytes) {
@@ -25,7 +25,7 @@ export async function byPasskey(credential: Bytes, salt: Bytes) {
     },
   }).catch(throwUnverified) as PublicKeyCredential
   const secret = assertion.getClientExtensionResults().prf?.results?.first
-  if (!secret) throw new Hindrance('这部手机的指纹或面容不能用来加密，请改用解锁口令。')
+  if (!secret) throw new Hindrance('本机的指纹或面容无法用于加密，请改用解锁密码。')
   return keyOf(new Uint8Array(secret as ArrayBuffer))
 }
 

@@ -30,7 +30,7 @@ async function reserveSpace() {
 export async function makeRoom(size: number) {
   const left = await roomLeft()
   if (left !== undefined && size + spareBytes > left)
-    throw new Hindrance(`手机空间不够：这个文件 ${sizeText(size)}，可用 ${sizeText(Math.max(0, left - spareBytes))}。请清理手机后再加；文字记录不受影响。`)
+    throw new Hindrance(`手机空间不足：该文件 ${sizeText(size)}，可用 ${sizeText(Math.max(0, left - spareBytes))}。请清理手机后再添加；文字记录不受影响。`)
   await asMedia(() => reserveSpace().catch((thrown: unknown) => { if (isFull(thrown)) throw thrown }))
 }
 
@@ -39,7 +39,7 @@ export async function asMedia(write: () => Promise<unknown>) {
   try {
     await write()
   } catch (thrown) {
-    throw isFull(thrown) ? new Hindrance('手机空间满了，这个文件没有存完。请清理手机后在“证据”里接着存；文字记录不受影响。') : thrown
+    throw isFull(thrown) ? new Hindrance('手机空间已满，该文件未保存完毕。请清理手机后在“证据”中继续保存；文字记录不受影响。') : thrown
   }
 }
 
@@ -52,6 +52,6 @@ export async function asNote(write: () => Promise<unknown>) {
     await (await caches.open(reserve.name)).delete(reserve.address)
     // The browser recounts its free space a moment later.
     await new Promise(counted => setTimeout(counted, 1000))
-    await write().catch((retryError: unknown) => { throw isFull(retryError) ? new Hindrance('手机空间满了，这一条没有存上。请先清理手机，再填一次。') : retryError })
+    await write().catch((retryError: unknown) => { throw isFull(retryError) ? new Hindrance('手机空间已满，该条记录未保存。请清理手机后重新填写。') : retryError })
   }
 }

@@ -48,7 +48,7 @@ it('neither acts nor signs in as a namesake of the person who enrolled the phone
     return Promise.resolve(Response.json({ name: '田甜' }))
   })
   await expect(call('POST', '/api/backups')).rejects.toThrow('别人的账号')
-  await expect(signIn('tt2', 'own')).rejects.toThrow('这部手机是田甜登记的')
+  await expect(signIn('tt2', 'own')).rejects.toThrow('本机由田甜登记')
   expect([signedOut.value, done]).toEqual([true, ['POST /api/session', 'DELETE /api/session']])
   phone.value = undefined
 })

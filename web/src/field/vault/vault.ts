@@ -50,11 +50,11 @@ const countsTries = () => vault.value?.lock.way === 'pin' && !!vault.value.forHo
 
 /** True after too many wrong PINs: the officer can continue only with a new key. Nothing is wiped. */
 export const barred = computed(() => countsTries() && tries.value >= mostTries)
-export const barredWords = `解锁口令连续输错 ${mostTries} 次，已经停用。请换一把新钥匙。`
+export const barredWords = `解锁密码连续输错 ${mostTries} 次，已停用。请更换密钥。`
 
 /** The key of everything on the phone, in memory only. */
 export function vaultKey() {
-  if (!unlockedKey) throw new Hindrance('应用已经锁定，请先解锁。')
+  if (!unlockedKey) throw new Hindrance('应用已锁定，请先解锁。')
   return unlockedKey
 }
 
@@ -95,10 +95,10 @@ async function finishSignIn() {
   const newSession = await get('/api/session').catch(async (thrown: unknown) => {
     if (!(thrown instanceof Problem) || thrown.code !== 'other-person') throw thrown
     await call('DELETE', '/api/session')
-    throw new Hindrance(`这部手机是${phone.value?.personName}登记的，请用本人的账号登录。`)
+    throw new Hindrance(`本机由${phone.value?.personName}登记，请使用本人的账号登录。`)
   })
   if (newSession.passwordDue) return false
-  if (newSession.factorDue) throw new Hindrance('从这里登录须用动态码。请先在电脑上登录，在右上角菜单“动态码”中设置。')
+  if (newSession.factorDue) throw new Hindrance('从此处登录须使用动态码。请先在电脑上登录，在右上角菜单“动态码”中设置。')
   // A session begins in the oldest post. A user who heads visits may have come to approve, and switches post under 我.
   const post = phone.value || !newSession.duties.includes('triageClues') ? fieldPost(newSession) : undefined
   if (post) await takePost(post.id)
@@ -155,7 +155,7 @@ export async function unlock(pin?: string) {
   if (countsTries()) await countTry()
   if (barred.value && tries.value > mostTries) throw new Hindrance(barredWords)
   const secret = await unseal(await deriveKey(lock, pin), key, id).catch(() => {
-    throw new Hindrance(barred.value ? barredWords : `解锁口令不对，请重新输入。${countsTries() ? `还可以试 ${mostTries - tries.value} 次。` : ''}`)
+    throw new Hindrance(barred.value ? barredWords : `解锁密码不正确，请重新输入。${countsTries() ? `还可尝试 ${mostTries - tries.value} 次。` : ''}`)
   })
   await forgetTries()
   if (!vault.value!.forHouse) {

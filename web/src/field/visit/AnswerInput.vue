@@ -27,25 +27,25 @@ const changeCount = (by: number) => save(String(entries(answer) + by))
 
 <template>
   <template v-if="choicesOf(question).length">
-    <p v-if="kind === 'several'" class="hint">可以选几项，再点一次取消。</p>
+    <p v-if="kind === 'several'" class="hint">可多选，再次点击可取消。</p>
     <div :class="kind === 'yes_no_na' ? 'pair' : 'choices'">
       <button v-for="[choice, word] in choicesOf(question)" :key="choice" type="button" class="button" :aria-pressed="chosen(answer).includes(choice)"
         @click="choose(choice)">{{ word }}</button>
     </div>
   </template>
   <template v-else-if="kind === 'repeat'">
-    <p><b>{{ answer ? answerText(question, answer) : '有几项？' }}</b><span class="hint">　每一项各答一遍</span></p>
+    <p><b>{{ answer ? answerText(question, answer) : '项数' }}</b><span class="hint">　需逐项填写</span></p>
     <div class="pair">
       <button type="button" class="button" :disabled="answer === '0'"
-        @click="changeCount(entries(answer) ? -1 : 0)">{{ entries(answer) ? '去掉最后一项' : '没有' }}</button>
+        @click="changeCount(entries(answer) ? -1 : 0)">{{ entries(answer) ? '删除最后一项' : '没有' }}</button>
       <button type="button" class="button" :disabled="entries(answer) >= mostEntries" @click="changeCount(1)">加一项</button>
     </div>
   </template>
   <template v-else-if="kind === 'position'">
     <button type="button" class="button" :disabled="!here" @click="here && save(positionOf(here))">
-      {{ here ? `用现在的位置（误差约 ${Math.round(here.accuracy)} 米）` : '尚未定位' }}
+      {{ here ? `使用当前位置（误差约 ${Math.round(here.accuracy)} 米）` : '尚未定位' }}
     </button>
-    <Entry label="经度,纬度" :value="answer" placeholder="定不到位的，可以照仪器填写" :save="typed => save(typedPosition(typed))" />
+    <Entry label="经度,纬度" :value="answer" placeholder="无法定位时，可按仪器读数填写" :save="typed => save(typedPosition(typed))" />
   </template>
   <Entry v-else-if="kind !== 'photo' && kind !== 'note'" :label="label" :value="answer" :type="inputs[kind]" :mode="usesKeypad ? 'decimal' : undefined"
     :lines="kind === 'text' ? 3 : undefined" :save="typed => save(takesNumber(question) ? figures(typed) : typed)" />

@@ -24,7 +24,7 @@ async function storeFile(file: File) {
   progress.value = 0
   const caption = (fileId: string) => subject ? { caption: { fileId, subject, proves: proves ?? '', place: '', left: false } } : undefined
   const fileId = await storeFileWithNote(book, file, mediumOf(file), itemId ?? null, caption, part => { progress.value = part })
-  say('已存进手机')
+  say('已存入手机')
   emit('stored', fileId)
 }
 

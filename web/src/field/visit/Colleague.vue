@@ -19,5 +19,5 @@ async function saveCode(code: string) {
 
 <template>
   <Exchange :book="book" :title="tally ? '并入同事的记录' : '两人到场'" :back="back" :code="requestCode" :about="book.id"
-    does="手机会回一个码" :take="saveCode" />
+    does="对方手机将显示二维码" :take="saveCode" />
 </template>

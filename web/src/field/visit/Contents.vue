@@ -28,11 +28,11 @@ const steps = computed(() => {
   return !book.writes ? [evidence] : [
     { page: 'door', title: '亮证和告知', text: c.rightsReadAt ? shortText(c.rightsReadAt) : '' },
     evidence,
-    { page: 'sketch', title: sketchTitle, text: listed(book.visit).some(one => one.itemId === sketchItem) ? '已存入笔录' : '需要时画' },
+    { page: 'sketch', title: sketchTitle, text: listed(book.visit).some(one => one.itemId === sketchItem) ? '已存入笔录' : '按需绘制' },
     { page: 'extras', title: '测量、采样、当场改正', text: `${c.measurements.length + (c.samples?.length ?? 0) + (c.putRight?.length ?? 0)} 项` },
     ...c.interviews.map((talk, at) => ({ page: `talks/${at}`, title: `询问${talk.person}`, text: `${talk.rows.length} 问` })),
-    { page: `talks/${c.interviews.length}`, title: c.interviews.length > 0 ? '增加被询问人' : '询问', text: '需要时做' },
-    { page: 'facts', title: '现场情况和结论', text: '由答题写成，可以改' },
+    { page: `talks/${c.interviews.length}`, title: c.interviews.length > 0 ? '增加被询问人' : '询问', text: '按需办理' },
+    { page: 'facts', title: '现场情况和结论', text: '根据答题生成，可修改' },
   ]
 })
 const reason = ref('')
@@ -46,8 +46,8 @@ const nextPage = computed(() => lacks.value[0]?.page ?? (book.visit.sheet ? 'sig
     <div class="pad">
       <p class="hint">{{ standing?.record ?? (book.writes ? `编号${book.setting.found ? '批准' : '联网'}后给` : `协助${book.colleague.name}`) }}，{{
         shortText(book.visit.startedAt) }} 到场</p>
-      <p v-if="standing?.obstacle" class="note">{{ standing.obstacle }}可以接着记，传完后由负责人处理。</p>
-      <p v-for="one in withoutCard(book)" :key="one.personId" class="note bad">{{ one.name }}今天没有有效的执法证，这份笔录不能入卷。请联系派发人换人。</p>
+      <p v-if="standing?.obstacle" class="note">{{ standing.obstacle }}可继续记录，上传后由负责人处理。</p>
+      <p v-for="one in withoutCard(book)" :key="one.personId" class="note bad">{{ one.name }}今日无有效执法证，该笔录不能入卷。请联系派发人更换人员。</p>
     </div>
     <div class="rows">
       <RouterLink v-for="step in steps" :key="step.page" :to="`${visitPath}/${step.page}`" class="row">
@@ -61,7 +61,7 @@ const nextPage = computed(() => lacks.value[0]?.page ?? (book.visit.sheet ? 'sig
         <h3 v-if="question.group !== questions[at - 1]?.question.group">{{ question.group }}</h3>
         <RouterLink :to="`${visitPath}/groups/${question.id}`" class="row">
           <span class="grow">{{ at + 1 }}．{{ question.question }}</span>
-          <b v-if="countLacks(`groups/${question.id}`)" class="near">{{ answer?.answer ? '没写完' : '必答' }}</b>
+          <b v-if="countLacks(`groups/${question.id}`)" class="near">{{ answer?.answer ? '未填完' : '必答' }}</b>
           <b v-else-if="answer?.answer" class="answer" :class="isFinding({ question, answer }) ? 'bad' : 'good'">
             {{ saidText({ question, answer }) }}
           </b>
@@ -69,13 +69,13 @@ const nextPage = computed(() => lacks.value[0]?.page ?? (book.visit.sheet ? 'sig
       </template>
     </div>
     <details v-if="book.writes" class="pad">
-      <summary class="plain">点错了，或者这次查不成</summary>
-      <label class="field">作废的理由。已记的仍会传给服务器留存，{{ book.setting.found ? '所见仍作为线索' : '任务等待重新到场' }}<textarea v-model="reason" rows="2" /></label>
-      <button type="button" class="button" :disabled="busy || !reason.trim()" @click="giveUp">作废这次记录</button>
+      <summary class="plain">误操作或本次无法检查</summary>
+      <label class="field">作废理由。已记录的内容仍将上传至服务器留存，{{ book.setting.found ? '所见仍作为线索' : '任务等待重新到场' }}<textarea v-model="reason" rows="2" /></label>
+      <button type="button" class="button" :disabled="busy || !reason.trim()" @click="giveUp">作废本次记录</button>
     </details>
     <template #actions>
       <RouterLink v-if="book.writes" :to="`${visitPath}/${nextPage}`" class="button filled">
-        {{ lacks.length ? `接着做，还差 ${lacks.length} 处` : nextPage === 'sign' ? '去签字' : '读全文，签字' }}<Icon name="onward" />
+        {{ lacks.length ? `继续填写，还差 ${lacks.length} 处` : nextPage === 'sign' ? '去签字' : '读全文，签字' }}<Icon name="onward" />
       </RouterLink>
       <button v-else type="button" class="button" :disabled="busy" @click="run(() => book.add(() => ({ closed: true })))">结束我的记录</button>
     </template>

@@ -25,12 +25,12 @@ const sign = () => run(async () => {
 <template>
   <Screen title="签字" :back="`/visits/${book.id}`">
     <div class="pad">
-      <p>签的是{{ book.colleague.name }}手机上读完的那份笔录，摘要 <b>{{ sheet.slice(0, 8) }}</b>。改一个字就要重签。</p>
+      <p>本次签署的是{{ book.colleague.name }}手机上已阅读的笔录，校验值 <b>{{ sheet.slice(0, 8) }}</b>。内容如有改动，须重新签字。</p>
       <Pad ref="pad" v-model="strokes" :caption="me.personName" />
     </div>
     <template #actions>
       <button type="button" class="button" @click="pad?.clear()">重写</button>
-      <button type="button" class="button filled" :disabled="busy || !strokes.length" @click="sign">签好了</button>
+      <button type="button" class="button filled" :disabled="busy || !strokes.length" @click="sign">签名完成</button>
     </template>
   </Screen>
 </template>

@@ -48,12 +48,12 @@ const saveHourlyData = () => run(async () => {
           {{ word }} {{ groups[key].length }}
         </button>
       </div>
-      <p v-if="freeBytes !== undefined && freeBytes < little" class="note">手机只剩约 {{ sizeText(freeBytes) }}，长录像可能存不下。</p>
+      <p v-if="freeBytes !== undefined && freeBytes < little" class="note">手机剩余空间约 {{ sizeText(freeBytes) }}，较长的录像可能无法保存。</p>
       <template v-if="!book.visit.closedAt"><Unfinished v-for="row in unfinishedFiles" :key="row.id" :book="book" :row="row" /></template>
       <ExhibitCard v-for="one in groups[shownGroup]" :key="one.fileId" :book="book" :exhibit="one" />
       <template v-if="!book.visit.closedAt">
         <Capture :book="book" word="从相册或文件加入" />
-        <button v-if="outlets.length" type="button" class="plain" :disabled="busy" @click="saveHourlyData">把近 72 小时的监测数据存为证据</button>
+        <button v-if="outlets.length" type="button" class="plain" :disabled="busy" @click="saveHourlyData">将近 72 小时的监测数据存为证据</button>
       </template>
     </div>
     <template v-if="!book.visit.closedAt" #actions>

@@ -17,8 +17,8 @@ const { run } = useBusy()
 
 const onScanned = (text: string) => run(async () => {
   const code = readCode(text)
-  if (code.kind !== 'vouch' || code.personId !== props.book.colleague.personId) throw new Hindrance(`这不是${props.book.colleague.name}的手机回的码。`)
-  if (code.about !== props.about) throw new Hindrance('这个码回的不是现在这一步。请让对方重新扫您的码。')
+  if (code.kind !== 'vouch' || code.personId !== props.book.colleague.personId) throw new Hindrance(`该二维码不是${props.book.colleague.name}的手机返回的。`)
+  if (code.about !== props.about) throw new Hindrance('该二维码与当前步骤不符，请对方重新扫描您的二维码。')
   await props.take(text.trim())
 })
 </script>
@@ -27,14 +27,14 @@ const onScanned = (text: string) => run(async () => {
   <Screen :title="title" :back="back" white>
     <div v-if="scanning" class="pad"><Scanner @read="onScanned" /></div>
     <template v-else>
-      <div class="pad"><h2>请{{ book.colleague.name }}扫这个码</h2><Code :text="code" label="给同事扫的码" /></div>
+      <div class="pad"><h2>请{{ book.colleague.name }}扫描此码</h2><Code :text="code" label="供同事扫描的二维码" /></div>
       <ol class="rows">
-        <li class="row"><b>1</b><span class="grow">对方在“扫码”里扫它，{{ does }}</span></li>
-        <li class="row"><b>2</b><span class="grow">您再扫对方手机上的码</span></li>
+        <li class="row"><b>1</b><span class="grow">对方在“扫码”中扫描，{{ does }}</span></li>
+        <li class="row"><b>2</b><span class="grow">再扫描对方手机上的二维码</span></li>
       </ol>
     </template>
     <template #actions>
-      <button v-if="scanning" type="button" class="button" @click="scanning = false">再给对方看码</button>
+      <button v-if="scanning" type="button" class="button" @click="scanning = false">再次出示二维码</button>
       <template v-else><slot /><button type="button" class="button filled" @click="scanning = true"><Icon name="scan" />扫对方的码</button></template>
     </template>
   </Screen>

@@ -16,7 +16,7 @@ const { book } = defineProps<{ book: Notebook }>()
 const fileId = String(useRoute().params.file)
 const previousPath = (history.state as { back?: string } | null)?.back
 const isClue = book.visit.sighted?.secondId === null
-const [excludeLabel, includeLabel] = isClue ? ['不用这一份', '仍用这一份'] : ['不列入笔录', '重新列入笔录']
+const [excludeLabel, includeLabel] = isClue ? ['不采用', '恢复采用'] : ['不列入笔录', '重新列入笔录']
 const back = isClue ? `/found/${book.id}` : previousPath?.startsWith(`/visits/${book.id}`) && !previousPath.includes('/evidence/') ? previousPath
   : `/visits/${book.id}/evidence`
 const exhibit = computed(() => book.visit.exhibits.find(one => one.fileId === fileId))
@@ -49,7 +49,7 @@ onBeforeUnmount(() => URL.revokeObjectURL(address.value))
       <FileState :id="fileId" />
       <p v-if="book.visit.closedAt">{{ exhibit.subject }}：{{ exhibit.proves }}</p>
       <template v-else>
-        <Entry :label="exhibit.medium === 'sound' ? '录音的摘要' : exhibit.medium === 'paper' ? '是什么，谁提供的' : '拍摄对象'" :value="exhibit.subject"
+        <Entry :label="exhibit.medium === 'sound' ? '录音内容摘要' : exhibit.medium === 'paper' ? '名称及提供人' : '拍摄对象'" :value="exhibit.subject"
           :lines="exhibit.medium === 'sound' ? 3 : undefined" :save="subject => saveCaption({ subject })" />
         <Entry label="证明内容" :value="exhibit.proves" :lines="2" :save="proves => saveCaption({ proves })" />
         <Entry label="地点" :value="exhibit.place" :placeholder="book.visit.content.place" :save="place => saveCaption({ place })" />
@@ -58,8 +58,8 @@ onBeforeUnmount(() => URL.revokeObjectURL(address.value))
       <p class="hint">{{ fullText(exhibit.at) }}，{{ exhibit.name }}，{{ sizeText(exhibit.size) }}<br>SHA-256 {{ exhibit.sha256 }}</p>
     </div>
     <template #actions>
-      <RouterLink v-if="offersInterview" :to="`/visits/${book.id}/talks/0`" class="button" replace>取证完毕，去询问</RouterLink>
-      <RouterLink :to="back" class="button filled" replace>好了</RouterLink>
+      <RouterLink v-if="offersInterview" :to="`/visits/${book.id}/talks/0`" class="button" replace>取证完毕，开始询问</RouterLink>
+      <RouterLink :to="back" class="button filled" replace>完成</RouterLink>
     </template>
   </Screen>
 </template>

@@ -14,7 +14,7 @@ defineProps<{ book: Notebook, exhibit: Exhibit }>()
     <span class="words">
       <b v-if="exhibit.left" class="hint">{{ exhibit.subject || mediumWords[exhibit.medium] }}，不列入笔录</b>
       <b v-else-if="exhibit.subject && exhibit.proves">{{ exhibit.subject }}</b>
-      <b v-else class="near">{{ mediumWords[exhibit.medium] }}，还没写说明</b>
+      <b v-else class="near">{{ mediumWords[exhibit.medium] }}，尚未填写说明</b>
       <span class="hint">{{ minuteText(exhibit.at).slice(11) }}，{{ exhibit.place || `${mediumWords[exhibit.medium]} ${sizeText(exhibit.size)}` }}</span>
       <FileState :id="exhibit.fileId" />
     </span>

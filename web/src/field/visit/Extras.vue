@@ -57,7 +57,7 @@ const choices = computed(() => {
 })
 // A record with a sample cannot say that nothing was found, so that conclusion is taken back.
 function addSample(bottle: string) {
-  if (bottle && c.value.samples?.some(one => bottleOf(one.bottle) === bottleOf(bottle))) throw new Hindrance('这个样品瓶已经登记过了。')
+  if (bottle && c.value.samples?.some(one => bottleOf(one.bottle) === bottleOf(bottle))) throw new Hindrance('该样品瓶已登记。')
   scanning.value = false
   return book.write(was => ({
     samples: [...was.samples ?? [], beginSample(labelOf(bottle), moment(), was.samples?.slice(-1)[0], was, choices.value)],
@@ -66,7 +66,7 @@ function addSample(bottle: string) {
 }
 function onScanned(text: string) {
   const code = readCode(text)
-  if (code.kind !== 'bottle') throw new Hindrance('这不是样品瓶的标签。')
+  if (code.kind !== 'bottle') throw new Hindrance('该标签不是样品瓶标签。')
   return addSample(code.bottle)
 }
 
@@ -97,9 +97,9 @@ const updateCorrection = (at: number, to: Partial<Schemas['PutRight']>) => chang
         </section>
       </template>
       <label class="field">
-        加一项测量
+        添加测量
         <select @change="addMeasurement">
-          <option value="">选排放口和项目</option>
+          <option value="">选择排放口和项目</option>
           <option v-for="({ outlet, factor }, at) in limitedFactors" :key="at" :value="at">{{ outlet.name }}，{{ factor.name }}</option>
           <option value="noise">噪声</option>
           <option :value="-1">其他点位或项目</option>
@@ -127,7 +127,7 @@ const updateCorrection = (at: number, to: Partial<Schemas['PutRight']>) => chang
           <Capture :book="book" medium="photo" word="拍改正前" subject="改正前的情况" :proves="one.what || '检查时存在的问题'"
             @stored="id => updateCorrection(at, { before: hashOf(id) })" />
           <div class="chips earlier">
-            <button v-for="photo in photos" :key="photo.fileId" type="button" class="plain" :aria-label="`用已拍的：${photo.subject}`"
+            <button v-for="photo in photos" :key="photo.fileId" type="button" class="plain" :aria-label="`使用已拍照片：${photo.subject}`"
               @click="updateCorrection(at, { before: photo.sha256 })"><Glimpse :book="book" :exhibit="photo" /></button>
           </div>
         </template>
@@ -138,7 +138,7 @@ const updateCorrection = (at: number, to: Partial<Schemas['PutRight']>) => chang
       <button type="button" class="button" @click="add('putRight', { what: '', before: '', after: '', at: moment() })"><Icon name="plus" />对方已当场改正</button>
     </div>
     <template #actions>
-      <RouterLink :to="`/visits/${book.id}${$route.query.then === 'facts' ? '/facts' : ''}`" class="button filled">好了</RouterLink>
+      <RouterLink :to="`/visits/${book.id}${$route.query.then === 'facts' ? '/facts' : ''}`" class="button filled">完成</RouterLink>
     </template>
   </Screen>
 </template>

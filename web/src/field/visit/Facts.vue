@@ -39,17 +39,17 @@ onMounted(() => book.visit.sheet ? undefined : book.write(() => Object.fromEntri
       <div class="pair">
         <button type="button" class="button" :aria-pressed="c.found === true" @click="conclude(true)">发现违法行为</button>
         <button v-if="mustAwait" type="button" class="button" :aria-pressed="!!c.awaitsResults" @click="conclude(null)">待监测结果</button>
-        <button v-else type="button" class="button" :aria-pressed="c.found === false" @click="conclude(false)">没有发现</button>
+        <button v-else type="button" class="button" :aria-pressed="c.found === false" @click="conclude(false)">未发现</button>
       </div>
-      <RouterLink :to="`/visits/${book.id}/extras?then=facts`" class="plain">还要采样或者测量</RouterLink>
-      <p v-if="(c.found === false || c.awaitsResults) && hasFindings" class="note">有答“否”的题。确实不构成违法的，请在“其他”里写明理由。</p>
+      <RouterLink :to="`/visits/${book.id}/extras?then=facts`" class="plain">继续采样或测量</RouterLink>
+      <p v-if="(c.found === false || c.awaitsResults) && hasFindings" class="note">有题目答为“否”。如确不构成违法，请在“其他”中填写理由。</p>
       <template v-for="[part, title] in parts" :key="part">
         <Entry :label="title" :value="c[part]" :lines="2" :save="text => savePart(part, text)"
-          :placeholder="part === 'other' || (part === 'measures' && !c.found) ? '可以不写' : part === 'violation' && isClean ? '没有发现的不用写' : '必填'" />
+          :placeholder="part === 'other' || (part === 'measures' && !c.found) ? '选填' : part === 'violation' && isClean ? '未发现时无需填写' : '必填'" />
         <div v-if="(c.drafted?.[part] ?? draft[part]) !== draft[part]" class="note">
-          <p>您改写之后，答题或证据变了。按现在的答题是：{{ draft[part] || '（没有内容）' }}</p>
+          <p>改写后答题或证据已变化。根据当前答题生成的内容为：{{ draft[part] || '（无内容）' }}</p>
           <div class="pair">
-            <button type="button" class="plain" @click="savePart(part, draft[part])">改用这段</button>
+            <button type="button" class="plain" @click="savePart(part, draft[part])">改用此内容</button>
             <button type="button" class="plain" @click="savePart(part, c[part])">保留我的修改</button>
           </div>
         </div>
@@ -57,9 +57,9 @@ onMounted(() => book.visit.sheet ? undefined : book.write(() => Object.fromEntri
     </div>
     <template #actions>
       <button v-if="isClean" type="button" class="button filled" @click="findNothing">
-        {{ mustAwait ? '待监测结果' : '没有发现违法' }}，读全文<Icon name="onward" />
+        {{ mustAwait ? '待监测结果' : '未发现违法' }}，阅读全文<Icon name="onward" />
       </button>
-      <RouterLink v-else :to="`/visits/${book.id}/read`" class="button filled">结束检查，读全文<Icon name="onward" /></RouterLink>
+      <RouterLink v-else :to="`/visits/${book.id}/read`" class="button filled">结束检查，阅读全文<Icon name="onward" /></RouterLink>
     </template>
   </Screen>
 </template>

@@ -34,7 +34,7 @@ const switchUndetected = () => props.change(({ value }) => ({ value: undetected(
 
 async function onScanned(text: string) {
   const code = readCode(text)
-  if (code.kind !== 'instrument') throw new Hindrance('这不是仪器的标签。')
+  if (code.kind !== 'instrument') throw new Hindrance('该标签不是仪器标签。')
   scanning.value = false
   await saveGauging({ instrument: `${code.name} ${code.number}`, calibratedUntil: code.calibratedUntil })
   // Without a network, the officer types the calibration's expiry date.
@@ -61,8 +61,8 @@ const noteRemeasured = () => props.change(() => ({ at: isoText(now()) }))
 const monitored = computed(() => state.value.reference === undefined ? monitor.value?.value : monitor.value?.converted ?? undefined)
 const verdict = computed(() => {
   const { held, bound, over } = state.value
-  if (!over) return '没有超出限值'
-  if (monitored.value !== undefined && monitored.value <= bound!.upper && monitored.value >= (bound!.lower ?? -Infinity)) return '您测的超限，自动监测没超'
+  if (!over) return '未超出限值'
+  if (monitored.value !== undefined && monitored.value <= bound!.upper && monitored.value >= (bound!.lower ?? -Infinity)) return '现场测量值高于限值，自动监测值未高于限值'
   return bound!.lower === null && bound!.upper > 0 ? `超过限值 ${numberText((held! / bound!.upper - 1) * 100, 1)} %` : '超出限值范围'
 })
 const x = (value: number) =>
@@ -79,18 +79,18 @@ const clampX = (at: number) => Math.min(266, Math.max(74, at))
   <NoiseFields v-if="noise" :noise="noise" :change="saveNoise" />
   <div v-else-if="mayBeUndetected" class="chips">
     <button type="button" class="chip" :aria-pressed="!!belowDetection"
-      @click="switchUndetected">{{ belowDetection?.limit ?? state.measured ? '未检出，这是检出限' : '未检出' }}</button>
+      @click="switchUndetected">{{ belowDetection?.limit ?? state.measured ? '未检出，所填为检出限' : '未检出' }}</button>
   </div>
   <template v-if="measurement.value">
-    <p v-if="belowDetection" class="hint">{{ belowDetection.limit ? '笔录写“未检出”和检出限，不与限值比较。' : '笔录写“未检出”，不与限值比较。知道检出限的，先填检出限，再点“未检出”。' }}</p>
-    <p v-else-if="state.measured === undefined" class="note">请只填数值。低于检出限的，写 0.05L、&lt;0.05、ND 或者未检出。</p>
+    <p v-if="belowDetection" class="hint">{{ belowDetection.limit ? '笔录记为“未检出”和检出限，不与限值比较。' : '笔录记为“未检出”，不与限值比较。如已知检出限，请先填写检出限，再点击“未检出”。' }}</p>
+    <p v-else-if="state.measured === undefined" class="note">请只填数值。低于检出限时，填 0.05L、&lt;0.05、ND 或未检出。</p>
     <p v-else-if="noiseVerdict?.outcome === 'open'" class="note" role="status">{{ noiseVerdict.result }}。</p>
     <div v-else-if="noiseVerdict" class="verdict" :class="{ over: noiseVerdict.outcome === 'passed' }" role="status">
       <h3 :class="noiseVerdict.outcome === 'passed' ? 'bad' : 'good'">{{ noiseVerdict.result }}</h3>
     </div>
-    <p v-else-if="!state.bound" class="hint">手机里没有这个排放口这一项的限值，没有比对。</p>
+    <p v-else-if="!state.bound" class="hint">手机中无该排放口此项目的限值，未比对。</p>
     <p v-else-if="state.held === undefined" class="note">
-      {{ state.oxygen === undefined ? '填上氧含量，才能折算后与限值比较。' : state.measured < 0 ? '浓度是负数，请核对仪器的零点。' : '氧含量接近空气或者是负数，不能折算。请核对探头位置。' }}
+      {{ state.oxygen === undefined ? '填写氧含量后，方可折算后与限值比较。' : state.measured < 0 ? '浓度为负数，请核对仪器的零点。' : '氧含量接近空气或为负数，无法折算。请核对探头位置。' }}
     </p>
     <div v-else class="verdict" :class="{ over: state.over }" role="status">
       <h3 :class="state.over ? 'bad' : 'good'">{{ verdict }}</h3>
@@ -112,9 +112,9 @@ const clampX = (at: number) => Math.min(266, Math.max(74, at))
         自动监测 {{ minuteText(monitor.at).slice(11) }} 实测 {{ numberText(monitor.value, 2) }}{{ monitor.flag === 'N' ? '' : `（标记 ${monitor.flag}）` }}，两个实测值相差
         <b>{{ numberText(Math.abs(monitor.value - state.measured), 2) }}</b>
       </p>
-      <p v-else>{{ monitor === null ? '前后十分钟自动监测没有数据。' : '没信号，联网后自动比对。请拍下站房屏幕。' }}</p>
+      <p v-else>{{ monitor === null ? '前后十分钟自动监测无数据。' : '当前无信号，联网后自动比对。请拍摄站房屏幕。' }}</p>
     </div>
-    <p class="line hint">{{ minuteText(measurement.at).slice(11) }} 测得<button type="button" class="plain" @click="noteRemeasured">这是刚才重测的</button></p>
+    <p class="line hint">{{ minuteText(measurement.at).slice(11) }} 测得<button type="button" class="plain" @click="noteRemeasured">本次为重测结果</button></p>
     <Scanner v-if="scanning" @read="onScanned" />
     <div class="line instrument">
       <Entry label="仪器和编号" :value="measurement.gauging?.instrument" :save="instrument => saveGauging({ instrument })" />
@@ -122,7 +122,7 @@ const clampX = (at: number) => Math.min(266, Math.max(74, at))
     </div>
     <Entry label="检定有效到" type="date" :value="measurement.gauging?.calibratedUntil"
       :save="day => saveGauging({ calibratedUntil: /^\d{4}-\d\d-\d\d$/.test(day) ? day : null })" />
-    <p v-if="unfit(measurement)" class="note">{{ unfit(measurement) }}，笔录里会写明。</p>
+    <p v-if="unfit(measurement)" class="note">{{ unfit(measurement) }}，笔录中将予以注明。</p>
   </template>
 </template>
 

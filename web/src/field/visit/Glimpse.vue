@@ -24,7 +24,7 @@ onBeforeUnmount(() => { observer.disconnect(); URL.revokeObjectURL(address.value
 <template>
   <span ref="box" class="glimpse">
     <img v-if="address" :src="address" alt="">
-    <span v-else-if="atOnce && isLoaded">这种格式在手机上显示不了，原件已保存，请在办公室看</span>
+    <span v-else-if="atOnce && isLoaded">该格式无法在手机上显示，原件已保存，请在电脑上查看</span>
     <Icon v-else :name="exhibit.medium === 'photo' || exhibit.medium === 'signature' ? 'camera' : exhibit.medium" :size="32" />
   </span>
 </template>

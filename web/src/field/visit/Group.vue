@@ -58,8 +58,8 @@ async function goOn() {
   else await router.replace(nextPath.value)
 }
 
-const buttonLabel = computed(() => unseenItems.value.length > 0 && seenIds.size > 0 ? `还有 ${unseenItems.value.length} 项没看`
-  : openItems.value.length > 0 ? nothingFoundText(group.value) : at.value + 1 < groups.value.length ? '下一组' : '答完了')
+const buttonLabel = computed(() => unseenItems.value.length > 0 && seenIds.size > 0 ? `还有 ${unseenItems.value.length} 项未检查`
+  : openItems.value.length > 0 ? nothingFoundText(group.value) : at.value + 1 < groups.value.length ? '下一组' : '已答完')
 </script>
 
 <template>
@@ -84,8 +84,8 @@ const buttonLabel = computed(() => unseenItems.value.length > 0 && seenIds.size 
       </QuestionRow>
     </div>
     <p class="line foot">
-      <span class="hint">点题目：怎么查、拍照、补充</span>
-      <RouterLink v-if="findUnfinished(group)" :to="pathOf(groups[at + 1]) ?? here" class="plain" replace>先跳过</RouterLink>
+      <span class="hint">点击题目可查看检查方法、拍照或补充</span>
+      <RouterLink v-if="findUnfinished(group)" :to="pathOf(groups[at + 1]) ?? here" class="plain" replace>暂时跳过</RouterLink>
     </p>
     <template #actions>
       <RouterLink :to="pathOf(groups[at - 1]) ?? (book.writes ? `${here}/door` : here)" class="button" replace>{{ at > 0 ? '上一组' : '上一步' }}</RouterLink>

@@ -21,7 +21,7 @@ function chooseZone(event: Event) {
   <label v-if="zones.length" class="field">
     执行标准和声环境功能区
     <select @change="chooseZone">
-      <option>回去再选</option>
+      <option>重新选择</option>
       <option v-for="one in zones" :key="one.standard + one.zone" :selected="one.standard === noise.standard && one.zone === noise.zone">
         {{ one.zone }}，{{ one.title }}
       </option>

@@ -22,9 +22,9 @@ const isCorrected = computed(() => !!book.visit.content.putRight?.length)
     <p v-for="one in bases" :key="one.code">
       {{ one.name }}：<RouterLink :to="{ path: '/law', query: { q: one.article } }">{{ one.article }}</RouterLink>，罚款 {{ one.fine ?? rangeText(one) }}
     </p>
-    <p v-if="question.evidence.length"><b>{{ missingEvidence.length ? `还缺证据：${missingEvidence.join('、')}` : '这一题要求的证据已经有了' }}</b></p>
+    <p v-if="question.evidence.length"><b>{{ missingEvidence.length ? `尚缺证据：${missingEvidence.join('、')}` : '本题要求的证据已具备' }}</b></p>
     <details v-for="item in pardons" :key="item.id">
-      <summary>{{ item.name }}的条件（{{ item.conditions.length }} 项都要满足）</summary>
+      <summary>{{ item.name }}的条件（{{ item.conditions.length }} 项均须满足）</summary>
       <p v-for="one in item.conditions" :key="one.id">
         <b>{{ one.text }}</b>：{{ one.proof }}{{ one.fact === 'correction' && isCorrected ? '（本次检查已记有当场改正）' : '' }}
       </p>

@@ -30,17 +30,17 @@ const print = () => window.print()
 <template>
   <Screen title="打印笔录" :back="`/visits/${book.id}/done`" white>
     <p v-if="row?.standing?.recordOnForm" class="pad unprinted">
-      笔录已经交到服务器，联网时可以按本局的表式打印：
+      笔录已上传，联网时可按本局的表式打印：
       <a :href="`/api/inspections/${row.standing.recordOnForm}/pdf`" download class="plain">PDF</a>
       <a :href="`/api/inspections/${row.standing.recordOnForm}/docx`" download class="plain">Word</a>
     </p>
     <table v-if="sheet" class="paper">
-      <tfoot><tr><td>{{ partyRefused ? '' : '被检查人（签名）：__________________ 日期：______________' }} 摘要 {{ sheetDigest.slice(0, 16) }}</td></tr></tfoot>
+      <tfoot><tr><td>{{ partyRefused ? '' : '被检查人（签名）：__________________ 日期：______________' }} 校验值 {{ sheetDigest.slice(0, 16) }}</td></tr></tfoot>
       <tbody>
         <tr>
           <td>
             <h2>{{ book.setting.job.agency }}<br>{{ book.setting.recordTitle }}</h2>
-            <p class="number">{{ row?.standing?.record ?? '编号由服务器在收到后给出' }}</p>
+            <p class="number">{{ row?.standing?.record ?? '编号由服务器在收到后生成' }}</p>
             <table class="form">
               <tr v-for="(cells, at) in sheet.head" :key="at">
                 <template v-for="cell in cells" :key="cell.label">
@@ -63,7 +63,7 @@ const print = () => window.print()
               </p>
               <div v-if="sheetDigest" :class="{ check }">
                 <Code v-if="check" :text="check" label="核验码" />
-                <p><template v-if="check">笔录交到服务器后，扫码可以核对。<br></template>所签文本的摘要（SHA-256）：{{ sheetDigest }}</p>
+                <p><template v-if="check">笔录上传后，扫码可核对。<br></template>所签文本的摘要（SHA-256）：{{ sheetDigest }}</p>
               </div>
             </div>
             <ShownSketch :book="book" />

@@ -15,11 +15,11 @@ onBeforeUnmount(() => clearInterval(timer))
 </script>
 
 <template>
-  <p v-if="progress && !progress.notebooks.length" class="hint">手机尚未传来现场记录。</p>
+  <p v-if="progress && !progress.notebooks.length" class="hint">手机端尚未上传现场记录。</p>
   <div v-for="book in progress?.notebooks" :key="book.id" class="card">
     <p class="line"><b>{{ book.personName }}的手机</b><span class="hint">{{ words.NotebookState[book.state].word }}</span></p>
     <progress v-if="book.writes && book.questions" :value="book.answered" :max="book.questions" />
-    <p class="hint">已答 {{ book.answered }} 题，共 {{ book.questions }} 题；{{ shortText(book.heardAt) }} 传来</p>
+    <p class="hint">已答 {{ book.answered }} 题，共 {{ book.questions }} 题；{{ shortText(book.heardAt) }} 上传</p>
     <p v-for="finding in book.findings" :key="finding" class="bad">{{ finding }}</p>
     <p v-if="book.signed.length">已签字：{{ book.signed.join('、') }}</p>
   </div>

@@ -45,7 +45,7 @@ const measurement = computed(() => question?.factor ? findMeasurement() ?? measu
 
 // Where the phone converts the value, the officer is told to enter it unconverted.
 const instruction = computed(() => measurement.value && gauged(book.setting.job, measurement.value).reference !== undefined
-  ? '填仪器上没有折算的实测值和氧含量，手机来折算' : question?.how)
+  ? '请填写仪器上未折算的实测值和氧含量，系统自动折算' : question?.how)
 
 async function measure(edit: (was: Measurement) => Partial<Measurement>) {
   await book.write(({ measurements }) => {
@@ -63,7 +63,7 @@ const switchOutlet = (outlet: typeof outlets[number]) => measure(was => {
 </script>
 
 <template>
-  <Screen :title="at < 0 ? '这一题不用答' : `第 ${at + 1} 题，共 ${questions.length} 题`" :back="back" white>
+  <Screen :title="at < 0 ? '本题无需作答' : `第 ${at + 1} 题，共 ${questions.length} 题`" :back="back" white>
     <template #aside><RouterLink :to="here" class="plain"><Icon name="list" />目录</RouterLink></template>
     <div v-if="question && at >= 0" class="pad">
       <h2>{{ question.question }}</h2>
@@ -78,7 +78,7 @@ const switchOutlet = (outlet: typeof outlets[number]) => measure(was => {
       </template>
       <AnswerInput v-else :question="question" :answer="ownAnswer?.together ? '' : ownAnswer?.answer" :choose="choose" :save="save" />
       <p v-if="ownAnswer?.answer && choicesOf(question).length" class="line">
-        <span>已答：{{ saidText({ question, answer: ownAnswer }) }}</span><button type="button" class="plain" @click="save('')">没有查，清除答案</button>
+        <span>已答：{{ saidText({ question, answer: ownAnswer }) }}</span><button type="button" class="plain" @click="save('')">未检查，清除答案</button>
       </p>
       <Seen v-if="ownAnswer?.answer && (finding || ownAnswer.note || !['text', 'repeat'].includes(question.answerType))" :question="question" :given="ownAnswer"
         :change="change" />

@@ -26,7 +26,7 @@ const choose = (choice: string) => change(before => answering(question, tapped(q
     <div class="asking" :class="{ stacked: question.answerType !== 'yes_no_na' && choicesOf(question).length }">
       <button type="button" class="wording" @click="emit('open')">
         {{ question.question }}<b v-if="given?.together" class="good">未发现问题</b>
-        <span v-if="question.answerType === 'several'" class="hint">可以多选</span>
+        <span v-if="question.answerType === 'several'" class="hint">可多选</span>
       </button>
       <div v-if="choicesOf(question).length" class="options">
         <button v-for="[choice, word] in choicesOf(question)" :key="choice" type="button" class="option"

@@ -75,7 +75,7 @@ const goToSigning = () => run(async () => {
     </div>
     <article v-else class="pad">
       <RouterLink v-if="book.visit.colleague?.code && !book.visit.sheet" :to="`${here}/colleague?tally`" class="note">
-        {{ book.colleague.name }}手机上{{ book.visit.tally ? '的记录已并入，此后再记的' : '记的' }}不在签名范围内。点这里{{ book.visit.tally ? '再' : '' }}扫码并入。
+        {{ book.colleague.name }}手机上{{ book.visit.tally ? '的记录已并入，此后新增的记录' : '的记录' }}不在签名范围内。点击此处{{ book.visit.tally ? '再' : '' }}扫码并入。
       </RouterLink>
       <h2>{{ book.setting.recordTitle }}</h2>
       <template v-for="(page, at) in pages" :key="at">
@@ -90,7 +90,7 @@ const goToSigning = () => run(async () => {
       </template>
     </article>
     <template v-if="sheet" #actions>
-      <p class="line"><b>{{ unreadPages ? `还有 ${unreadPages} 页没读` : '读完了' }}</b><span class="hint"><mark>黄底</mark>是手工改过的话</span></p>
+      <p class="line"><b>{{ unreadPages ? `还有 ${unreadPages} 页未阅读` : '已阅读完毕' }}</b><span class="hint"><mark>黄底</mark>为手工修改的内容</span></p>
       <button type="button" class="button filled" :disabled="unreadPages > 0 || busy" @click="goToSigning">
         <Icon :name="unreadPages ? 'lock' : 'pen'" />{{ unreadPages ? '读完才能签字' : '去签字' }}
       </button>

@@ -19,7 +19,7 @@ let recorder: MediaRecorder | undefined
 async function record() {
   await makeRoom(partSize)
   const stream = await navigator.mediaDevices.getUserMedia({ audio: true })
-    .catch(() => { throw new Hindrance('麦克风打不开。请在手机设置里允许本应用录音。') })
+    .catch(() => { throw new Hindrance('麦克风无法打开。请在手机设置中允许本应用录音。') })
   const [mimeType, ending] = MediaRecorder.isTypeSupported('audio/webm') ? ['audio/webm', 'webm'] : ['audio/mp4', 'm4a']
   const { book } = props
   const name = `录音-${minuteText(Date.now()).replace(/\D/g, '')}.${ending}`
@@ -44,9 +44,9 @@ async function record() {
     clearInterval(timer)
     stream.getTracks().forEach(track => track.stop())
     await writeQueue
-    if (row.parts === 0) throw new Hindrance('没有录到声音，请再录一次。')
+    if (row.parts === 0) throw new Hindrance('未录到声音，请重新录制。')
     await finishFile(book, row, true)
-    say('已存进手机')
+    say('已存入手机')
     emit('stored', row.id)
   }).catch(complain).finally(() => { recordingId.value = undefined })
 }

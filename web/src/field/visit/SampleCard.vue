@@ -46,8 +46,8 @@ function addFactor(event: Event) {
       <Entry label="样品编号" :value="sample.bottle" :save="typed => change(() => ({ bottle: labelOf(typed) }))" />
       <Entry label="封条号" :value="sample.seal" :save="typed => change(() => ({ seal: halfWidth(typed) }))" />
     </div>
-    <p v-if="isDoubled(sample, content.samples ?? [])" class="note bad">与另一个样品的编号相同，请改正或者划掉一个。</p>
-    <p v-else-if="isMistyped(bottleOf(sample.bottle))" class="note">编号的校验位不对，请对照标签核对。</p>
+    <p v-if="isDoubled(sample, content.samples ?? [])" class="note bad">与另一个样品的编号相同，请改正或删除其中一个。</p>
+    <p v-else-if="isMistyped(bottleOf(sample.bottle))" class="note">编号的校验位不正确，请对照标签核对。</p>
 
     <p v-if="choices?.outlets.length" class="hint">排放口</p>
     <div v-if="choices?.outlets.length" class="chips" role="group" aria-label="排放口">
@@ -57,16 +57,16 @@ function addFactor(event: Event) {
     </div>
     <Entry v-if="!outlet" label="采样点位" :value="sample.point" :save="point => change(() => ({ point }))" />
 
-    <p v-if="offeredFactors.length" class="hint">测定的项目，可以多选</p>
+    <p v-if="offeredFactors.length" class="hint">测定的项目，可多选</p>
     <div v-if="offeredFactors.length" class="chips" role="group" aria-label="测定的项目">
       <button v-for="name in offeredFactors" :key="name" type="button" class="chip" :aria-pressed="chosenFactors.includes(name)"
         @click="toggleFactor(name)">{{ name }}</button>
     </div>
     <label v-if="otherFactors.length" class="field">
-      加一个项目
-      <select @change="addFactor"><option value="">从目录里选</option><option v-for="name in otherFactors" :key="name">{{ name }}</option></select>
+      添加项目
+      <select @change="addFactor"><option value="">从目录中选择</option><option v-for="name in otherFactors" :key="name">{{ name }}</option></select>
     </label>
-    <Entry label="监测项目" :value="sample.factors" placeholder="目录里没有的在这里写，用顿号隔开" :save="factors => change(() => ({ factors }))" />
+    <Entry label="监测项目" :value="sample.factors" placeholder="目录外的项目请在此填写，用顿号分隔" :save="factors => change(() => ({ factors }))" />
 
     <label v-if="methods.length" class="field">
       采样方式
@@ -77,8 +77,8 @@ function addFactor(event: Event) {
     <div class="pair">
       <Entry label="样品数" mode="decimal" :value="String(details.count)"
         :save="typed => changeDetails(() => ({ count: Math.min(1000, Math.max(1, Number.parseInt(halfWidth(typed)) || 1)) }))" />
-      <Entry label="流量" :value="details.flow" placeholder="可不填" :save="flow => changeDetails(() => ({ flow }))" />
-      <Entry v-if="outlet?.element !== 'air'" label="日排水，吨" mode="decimal" :value="details.dailyTonnes?.toString()" placeholder="可不填"
+      <Entry label="流量" :value="details.flow" placeholder="选填" :save="flow => changeDetails(() => ({ flow }))" />
+      <Entry v-if="outlet?.element !== 'air'" label="日排水，吨" mode="decimal" :value="details.dailyTonnes?.toString()" placeholder="选填"
         :save="typed => changeDetails(() => ({ dailyTonnes: numberOf(typed) ?? null }))" />
     </div>
     <button v-if="lastPreservation && !details.preservative" type="button" class="button" @click="changeDetails(() => lastPreservation!)">
@@ -89,13 +89,13 @@ function addFactor(event: Event) {
       <button v-for="container in containers" :key="container" type="button" class="chip" :aria-pressed="details.container === container"
         @click="changeDetails(() => ({ container }))">{{ container }}</button>
     </div>
-    <p class="hint">保存方法，可以多选</p>
+    <p class="hint">保存方法，可多选</p>
     <div class="chips" role="group" aria-label="保存方法">
       <button v-for="name in preservatives" :key="name" type="button" class="chip" :aria-pressed="splitNames(details.preservative).includes(name)"
         @click="changeDetails(was => ({ preservative: toggleName(was.preservative, name) }))">{{ name }}</button>
     </div>
     <template v-if="outlet?.element !== 'air'">
-      <p class="hint">样品性状，可以多选</p>
+      <p class="hint">样品性状，可多选</p>
       <div class="chips" role="group" aria-label="样品性状">
         <button v-for="name in appearances" :key="name" type="button" class="chip" :aria-pressed="splitNames(details.appearance ?? '').includes(name)"
           @click="changeDetails(was => ({ appearance: toggleName(was.appearance ?? '', name) || undefined }))">{{ name }}</button>
@@ -107,7 +107,7 @@ function addFactor(event: Event) {
         <option v-for="({ word }, key) in words.Attendance" :key="key" :value="key">{{ word }}</option>
       </select>
     </label>
-    <Entry v-if="details.attendance !== 'nobody'" :label="details.attendance === 'party' ? '在场人' : '见证人，或者录像的名称'" :value="details.attended"
+    <Entry v-if="details.attendance !== 'nobody'" :label="details.attendance === 'party' ? '在场人' : '见证人，或录像的名称'" :value="details.attended"
       :save="attended => changeDetails(() => ({ attended }))" />
     <slot />
   </section>

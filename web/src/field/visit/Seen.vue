@@ -16,7 +16,7 @@ const mustWrite = computed(() => finding.value && wording.value.facts.length ===
 
 <template>
   <template v-if="facts.length">
-    <p class="hint">{{ finding ? '看到的是哪种情况？可以多选' : '查实了的，点一下写入笔录' }}</p>
+    <p class="hint">{{ finding ? '现场情形（可多选）' : '点击已查实的情形，写入笔录' }}</p>
     <div class="fact-choices">
       <button v-for="{ label } in facts" :key="label" type="button" class="option" :aria-pressed="wording.facts.includes(label)"
         @click="change(togglingFact(question, label))">{{ label }}</button>
@@ -25,7 +25,7 @@ const mustWrite = computed(() => finding.value && wording.value.facts.length ===
   <div v-if="blanks.length" class="blanks">
     <Entry v-for="one in blanks" :key="one.name" :label="one.name" :value="one.text" :save="typed => change(fillingBlank(question, one.name, typed))" />
   </div>
-  <Entry :label="mustWrite ? `${facts.length ? '都不是的，写下' : ''}看到了什么` : '补充，可以不写'" :value="wording.own" :lines="mustWrite ? 2 : 1"
-    :placeholder="mustWrite ? '写成完整的一句：哪里、什么、怎么样' : undefined" :save="typed => change(writingOwn(question, typed))" />
-  <p v-if="finding && text" class="stated"><span class="hint">笔录里这样写</span><b>{{ text }}</b></p>
+  <Entry :label="mustWrite ? `${facts.length ? '如均不符合，请填写' : ''}现场情况` : '补充说明（选填）'" :value="wording.own" :lines="mustWrite ? 2 : 1"
+    :placeholder="mustWrite ? '请完整描述位置、对象和状况' : undefined" :save="typed => change(writingOwn(question, typed))" />
+  <p v-if="finding && text" class="stated"><span class="hint">笔录表述</span><b>{{ text }}</b></p>
 </template>

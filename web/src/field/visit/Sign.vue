@@ -55,7 +55,7 @@ function addSignature(details: Partial<Signing>) {
 
 const sign = () => run(async () => {
   if (!nextSigner.value!.name) throw new Hindrance('请先填写见证人的姓名。')
-  if (strokes.value.flat().length < 24) throw new Hindrance('笔画太少，请写下姓名。')
+  if (strokes.value.flat().length < 24) throw new Hindrance('笔画太少，请书写完整姓名。')
   await storeFileWithNote(book, await pad.value!.picture(nextSigner.value!.name), 'signature', null, fileId =>
     signatureNote({ fileId, strokes: strokes.value }))
   pad.value?.clear()
@@ -63,7 +63,7 @@ const sign = () => run(async () => {
 })
 
 const refuse = () => run(async () => {
-  if (!reason.value.trim() || !witness.value.trim()) throw new Hindrance('请写明拒签的情况，以及见证人或者录像情况。')
+  if (!reason.value.trim() || !witness.value.trim()) throw new Hindrance('请填写拒签的情况，以及见证人或录像情况。')
   await addSignature({ reason: reason.value.trim(), witness: witness.value.trim() })
   isRefusing.value = false
   reason.value = ''
@@ -72,8 +72,8 @@ const refuse = () => run(async () => {
 
 <template>
   <Exchange v-if="sheet && nextSigner?.personId === book.colleague.personId && !onThisPhone" :book="book" title="同事签字" :back="visitPath"
-    :code="signCode(book.setting.job.id, sheet)" :about="sheet" :does="`核对摘要 ${sheet.slice(0, 8)}，在自己的手机上签字`" :take="code => addSignature({ code })">
-    <button type="button" class="button" @click="onThisPhone = true">在这里签</button>
+    :code="signCode(book.setting.job.id, sheet)" :about="sheet" :does="`核对校验值 ${sheet.slice(0, 8)}，在本人手机上签字`" :take="code => addSignature({ code })">
+    <button type="button" class="button" @click="onThisPhone = true">在此签名</button>
   </Exchange>
   <Screen v-else-if="sheet" title="签字" :back="visitPath">
     <template #aside><RouterLink :to="`${visitPath}/read`" class="plain">查看全文</RouterLink></template>
@@ -88,21 +88,21 @@ const refuse = () => run(async () => {
     </ul>
     <div v-if="isRefusing" class="pad">
       <label class="field">拒签的情况<textarea v-model="reason" rows="3" /></label>
-      <label class="field">见证人；没有的，写明录像情况<input v-model="witness"></label>
-      <Capture :book="book" medium="film" word="录下经过" :item-id="refusalItem" subject="当事人拒绝签名的经过" proves="笔录已经宣读，当事人拒绝签名" />
+      <label class="field">见证人；如无见证人，请填写录像情况<input v-model="witness"></label>
+      <Capture :book="book" medium="film" word="录制经过" :item-id="refusalItem" subject="当事人拒绝签名的经过" proves="笔录已宣读，当事人拒绝签名" />
     </div>
     <div v-else-if="nextSigner" class="pad">
-      <p class="hint">签的就是刚读完的那份，改一个字就要重签。</p>
+      <p class="hint">本次签署的是刚阅读的笔录，内容如有改动，须重新签字。</p>
       <label v-if="nextSigner.role === 'witness'" class="field">见证人姓名<input v-model="witnessName"></label>
       <Pad ref="pad" v-model="strokes" :caption="`${nextSigner.name}，${shortText(now())}`" />
       <button v-if="nextSigner.role === 'party' || nextSigner.role === 'interviewee'" type="button" class="plain" @click="isRefusing = true; strokes = []">
         对方拒绝签名
       </button>
-      <button v-if="nextSigner.role === 'witness'" type="button" class="plain" @click="withWitness = false; strokes = []">不用见证人</button>
+      <button v-if="nextSigner.role === 'witness'" type="button" class="plain" @click="withWitness = false; strokes = []">无需见证人</button>
     </div>
     <div v-else class="pad">
-      <p>封存以后不能再改，有错只能另作补正。</p>
-      <button v-if="signers.every(one => one.role !== 'witness')" type="button" class="plain" @click="withWitness = true">请见证人也签</button>
+      <p>封存后无法修改，如有误只能另作补正。</p>
+      <button v-if="signers.every(one => one.role !== 'witness')" type="button" class="plain" @click="withWitness = true">请见证人签名</button>
     </div>
     <template #actions>
       <template v-if="isRefusing">
@@ -111,7 +111,7 @@ const refuse = () => run(async () => {
       </template>
       <template v-else-if="nextSigner">
         <button type="button" class="button" @click="pad?.clear()">重写</button>
-        <button type="button" class="button filled" :disabled="busy || !strokes.length" @click="sign"><Icon name="check" />签好了</button>
+        <button type="button" class="button filled" :disabled="busy || !strokes.length" @click="sign"><Icon name="check" />签名完成</button>
       </template>
       <button v-else type="button" class="button filled" :disabled="busy" @click="run(() => book.add(() => book.visit.sheet ? { closed: true } : undefined))">
         <Icon name="lock" />封存笔录

@@ -51,9 +51,9 @@ const offeredBanks = computed(() => offered(banks.value, book.form, c.value.answ
 </script>
 
 <template>
-  <Screen :title="isChoosing ? '选一个问题' : `询问${talk?.person ?? ''}`" :back="here">
+  <Screen :title="isChoosing ? '选择问题' : `询问${talk?.person ?? ''}`" :back="here">
     <div v-if="!talk" class="pad">
-      <p v-if="otherOpenIndex >= 0" class="note">询问应当个别进行。请先结束对{{ c.interviews[otherOpenIndex]!.person || '上一个人' }}的询问。</p>
+      <p v-if="otherOpenIndex >= 0" class="note">询问应当个别进行。请先结束对{{ c.interviews[otherOpenIndex]!.person || '上一位被询问人' }}的询问。</p>
       <Step title="先告知">
         <p>我们是生态环境执法人员，证件已经出示。现依法向你询问，请如实回答，作伪证要承担法律责任。你有权陈述、申辩，有权申请我们回避，有权核对笔录并要求更正。</p>
       </Step>
@@ -91,8 +91,8 @@ const offeredBanks = computed(() => offered(banks.value, book.form, c.value.answ
       <button v-if="!talk" type="button" class="button filled" :disabled="otherOpenIndex >= 0" @click="begin">已告知，开始询问</button>
       <button v-else-if="isChoosing" type="button" class="button" @click="isChoosing = false">取消选择</button>
       <template v-else>
-        <button v-if="!talk.to && c.found === null && !c.awaitsResults" type="button" class="button" @click="end(`${here}/facts`)">问完了，写结论</button>
-        <button type="button" class="button filled" @click="end()">{{ talk.to ? '好了' : '询问结束' }}</button>
+        <button v-if="!talk.to && c.found === null && !c.awaitsResults" type="button" class="button" @click="end(`${here}/facts`)">询问完毕，填写结论</button>
+        <button type="button" class="button filled" @click="end()">{{ talk.to ? '完成' : '询问结束' }}</button>
       </template>
     </template>
   </Screen>

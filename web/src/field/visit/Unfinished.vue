@@ -19,22 +19,23 @@ function resumeStoring(event: Event) {
   const input = event.target as HTMLInputElement
   const file = input.files?.[0]
   input.value = ''
-  return file && run(() => storeFile(book, file, row.medium, null, undefined, row).then(() => say('已存进手机')))
+  return file && run(() => storeFile(book, file, row.medium, null, undefined, row).then(() => say('已存入手机')))
 }
 </script>
 
 <template>
   <div class="card">
-    <b class="near">{{ mediumWords[row.medium] }} {{ name }} 存到一半中断了</b>
+    <b class="near">{{ mediumWords[row.medium] }} {{ name }} 保存中断</b>
     <template v-if="row.size">
       <progress :value="row.parts * partSize" :max="row.size" />
       <p class="hint">共 {{ sizeText(row.size) }}，已存 {{ sizeText(Math.min(row.size, row.parts * partSize)) }}。</p>
-      <label v-if="!hasAllParts" class="button">{{ busy ? '正在存…' : '再选这个文件，接着存' }}<input type="file" hidden :disabled="busy" @change="resumeStoring"></label>
+      <label v-if="!hasAllParts" class="button">{{ busy ? '正在保存…' : '重新选择文件并继续保存' }}<input type="file" hidden :disabled="busy" @change="resumeStoring"></label>
     </template>
     <div class="pair">
-      <button type="button" class="plain" :disabled="busy" @click="run(() => finishFile(book, row, hasAllParts))">{{ hasAllParts ? '存完它' : '留下已存的部分' }}</button>
+      <button type="button" class="plain" :disabled="busy" @click="run(() => finishFile(book, row, hasAllParts))">{{ hasAllParts ? '完成保存'
+        : '保留已保存的部分' }}</button>
       <button type="button" class="plain" :disabled="busy"
-        @click="isConfirming ? run(() => dropFile(row.id)) : isConfirming = true">{{ isConfirming ? '再点一次，删除' : '不要了' }}</button>
+        @click="isConfirming ? run(() => dropFile(row.id)) : isConfirming = true">{{ isConfirming ? '再次点击确认删除' : '放弃草稿' }}</button>
     </div>
   </div>
 </template>

@@ -23,8 +23,8 @@ makeCode().catch(complain)
 
 <template>
   <Screen :title="book.setting.job.target" :back="`/visits/${book.id}`" white>
-    <div class="pad"><h2>请{{ book.colleague.name }}扫这个码</h2><Code v-if="code" :text="code" label="回给同事的码" /></div>
-    <template #actions><RouterLink :to="`/visits/${book.id}`" class="button filled">对方扫好了</RouterLink></template>
+    <div class="pad"><h2>请{{ book.colleague.name }}扫描此码</h2><Code v-if="code" :text="code" label="供同事回扫的二维码" /></div>
+    <template #actions><RouterLink :to="`/visits/${book.id}`" class="button filled">对方已扫码</RouterLink></template>
   </Screen>
 </template>
 

@@ -8,5 +8,5 @@ import { isUnfinished } from '../vault/store'
 /** Lists everything to complete before the reading, including unfinished files: a file completed afterwards would invalidate the signatures. */
 export const useLacks = (book: Notebook) => computed(() => [
   ...book.writes ? lacksOf(book, now()) : [],
-  ...files.value.some(file => file.notebookId === book.id && isUnfinished(file)) ? [{ page: 'evidence', text: '有照片、录像或录音没有存完' }] : [],
+  ...files.value.some(file => file.notebookId === book.id && isUnfinished(file)) ? [{ page: 'evidence', text: '有照片、录像或录音未保存完毕' }] : [],
 ])

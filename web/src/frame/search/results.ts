@@ -81,8 +81,8 @@ function functionResults(all: readonly OfficeFunction[], text: string): Result[]
     const page = one.pages.find(each => each.path === path && each.title === as && as !== one.title)
     return {
       key: one.key, sort: '功能', kind: '功能', title: [one.group, one.title, page?.title].filter((each, at, parts) => each && each !== parts[at - 1]).join(' › '),
-      below: one.also.length ? `也叫 ${[...one.also].sort((a, b) => Number(b === as) - Number(a === as)).slice(0, 5).join('、')}` : undefined,
-      state: !one.may ? '没有权限' : opensFiltered ? `打开并筛出“${rest}”` : undefined,
+      below: one.also.length ? `又称 ${[...one.also].sort((a, b) => Number(b === as) - Number(a === as)).slice(0, 5).join('、')}` : undefined,
+      state: !one.may ? '暂无权限' : opensFiltered ? `打开并筛出“${rest}”` : undefined,
       path: opensFiltered ? `${path}?q=${encodeURIComponent(rest)}` : path,
       facts: [{ label: '包括', text: one.pages.map(each => each.title).join('、') }],
       favourite: one.may ? one.key : undefined,
@@ -147,12 +147,12 @@ export function sectionsOf(text: string, answers: Answers, all: readonly OfficeF
     // Whoever types the whole name of a page wants that page.
     ...all.some(one => one.may && one.title === text) ? [pages, offered] : [offered, ...topSection ? [topSection] : []],
     section('编号相符', '事项', [...matters(byNumber), ...names.filter(one => one.sort === '事项')]),
-    section('与它相关的', '事项', matters(related)),
+    section('相关内容', '事项', matters(related)),
     section('污染源', '污染源', sources),
     section('人员', '人员', names.filter(one => one.sort === '人员')),
     section('事项', '事项', matters(hits.filter(hit => !hit.byNumber && !related.some(other => other.id === hit.id)))),
     section('涉及的污染源', '污染源', concerned
-      .map(({ id, name, count }) => namedResult({ kind: '企业', id, title: name, subtitle: `找到的事项里有 ${count} 件`, path: `/sources/${id}` }))
+      .map(({ id, name, count }) => namedResult({ kind: '企业', id, title: name, subtitle: `找到的事项中有 ${count} 件`, path: `/sources/${id}` }))
       .filter(one => !sources.some(other => other.key === one.key))),
     section('扫描件', '扫描件', names.filter(one => one.sort === '扫描件')),
     pages,

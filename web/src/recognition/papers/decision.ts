@@ -55,7 +55,7 @@ export function proposeDecision(pages: PageText[]): Proposal[] {
     .filter((each, at, all) => at === 0 || all[at - 1].index + all[at - 1].read.length <= each.index)
     .map(({ label, read, index }) => {
       const isNoDay = label === '日期' && checkDay(readDay(read) || read)
-      const doubt = label === '统一社会信用代码' ? doubtCode(read) : isNoDay ? { reason: '日历上没有这一天。', choices: [read] } : undefined
+      const doubt = label === '统一社会信用代码' ? doubtCode(read) : isNoDay ? { reason: '该日期不存在。', choices: [read] } : undefined
       const place = findPlace(characters.slice(index, index + read.length))
       // The thin brackets of a paper's number are often lost.
       const value = label === '文号' ? read.replace(/^\D?(\d{4})\D?/, '〔$1〕') : read

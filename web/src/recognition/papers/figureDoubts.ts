@@ -35,9 +35,9 @@ function doubtDecimalPoint({ factor, value, detectionLimit, limit, others }: Fig
   const withPoint = (at: number) => `${sign}${digits.slice(0, at)}.${digits.slice(at)}${mark}`
   if (digits.startsWith('0')) return { reason: '可能漏识小数点：数值以 0 开头。', choices: [withPoint(1)] }
   const reason = /^pH/i.test(factor) && +digits > 14 ? 'pH 不会大于 14'
-    : others.some(other => other.includes('.')) && others.every(other => !(toNumber(other) * 4 > +digits)) ? '同一项目的其他结果小得多'
+    : others.some(other => other.includes('.')) && others.every(other => !(toNumber(other) * 4 > +digits)) ? '同一项目的其他结果明显偏小'
       : limit && +digits >= 5 * limit ? `数值达到限值 ${limit} 的 5 倍以上`
-        : toNumber(detectionLimit) < 0.1 && digits.length <= 3 ? `检出限为 ${detectionLimit}，结果却是整数` : ''
+        : toNumber(detectionLimit) < 0.1 && digits.length <= 3 ? `检出限为 ${detectionLimit}，结果却为整数` : ''
   const choices = [digits.length - 1, digits.length - 2].filter(at => at > 0).map(withPoint)
   return reason ? { reason: `可能漏识小数点：${reason}。`, choices: [...choices, value] } : undefined
 }
@@ -46,7 +46,7 @@ function doubtPower({ value }: FigureFacts): Doubt | undefined {
   const [, base, power, mark] = /^(.*×10)(?:\^-?(\d+))?(L?)$/.exec(value) ?? []
   if (!base) return undefined
   if (!power) return { reason: '未识别出 10 的指数，请按 2.4×10^3 的格式填写。', choices: [] }
-  return { reason: '指数字号小，数字和负号容易认错。', choices: [`${base}^${power}${mark}`, `${base}^-${power}${mark}`] }
+  return { reason: '指数字号小，数字和负号容易识别错误。', choices: [`${base}^${power}${mark}`, `${base}^-${power}${mark}`] }
 }
 
 function doubtComma({ read, value }: FigureFacts): Doubt | undefined {

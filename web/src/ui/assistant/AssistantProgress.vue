@@ -7,7 +7,7 @@ import type { Asking } from './useAssistant'
 const props = defineProps<{ asking: Asking }>()
 const progressText = computed(() => {
   const now = props.asking.progress.value
-  return now && `${{ waiting: '正在等待模型', thinking: '模型正在思考', writing: `模型已写 ${now.letters} 字` }[now.stage]}，已用 ${now.seconds} 秒`
+  return now && `${{ waiting: '正在等待模型', thinking: '模型正在思考', writing: `模型已生成 ${now.letters} 字` }[now.stage]}，已用 ${now.seconds} 秒`
 })
 </script>
 

@@ -41,7 +41,7 @@ async function takeOver(verb: string) {
 
 <template>
   <div class="checked">
-    <p class="hint">模型生成的草稿。系统只核对条文、数字、名称和时间有没有出处，不判断说得对不对，请通读。</p>
+    <p class="hint">本草稿由模型生成。系统仅核对条文、数字、名称和时间是否有出处，不判断内容是否正确，请通读全文。</p>
     <p v-for="note in draft.notes" :key="note" class="note caution small-text">{{ plainText(note) }}</p>
     <p class="answer">
       <template v-for="piece in pieces" :key="piece.at">
@@ -55,20 +55,20 @@ async function takeOver(verb: string) {
         </mark>
       </template>
     </p>
-    <p class="hint">{{ foundCount }} 处找到出处（带下划线，点一下看出处），{{ marks.length }} 处没有核对上。</p>
+    <p class="hint">{{ foundCount }} 处找到出处（带下划线，点击查看），{{ marks.length }} 处未找到出处。</p>
     <blockquote v-if="openedPiece?.check" role="status">
       <b>出处：{{ plainText(openedPiece.check.says) }}</b> <a v-if="openedPiece.check.path" :href="openedPiece.check.path" target="_blank" rel="noopener">打开原文</a>
       <p>{{ plainText(openedPiece.check.excerpt ?? '') }}</p>
     </blockquote>
-    <ol v-if="marks.length" class="unmarked" aria-label="没有核对上的内容">
+    <ol v-if="marks.length" class="unmarked" aria-label="未找到出处的内容">
       <li v-for="(mark, at) in marks" :key="mark.at" :class="{ settled: isSettled(mark) }">
         <b>{{ at + 1 }}．{{ mark.text }}</b>
         <p>{{ plainText(mark.check!.says) }} <a v-if="mark.check!.path" :href="mark.check!.path" target="_blank" rel="noopener">打开原文</a></p>
         <blockquote v-if="mark.check!.excerpt">{{ plainText(mark.check!.excerpt) }}</blockquote>
         <p v-if="isStruck(mark) && mark.choice !== 'strikeSentence'" class="hint">已随整句删去。</p>
         <template v-else>
-          <el-radio-group v-model="mark.choice" size="small" :aria-label="`第${at + 1}处怎么处理`" type="button" :options="optionsOf(words.MarkChoice)" />
-          <el-input v-if="mark.choice === 'correct'" v-model="mark.typed" maxlength="500" placeholder="改为（您写的字系统不再核对）" :aria-label="`第${at + 1}处改为`" />
+          <el-radio-group v-model="mark.choice" size="small" :aria-label="`第${at + 1}处的处理方式`" type="button" :options="optionsOf(words.MarkChoice)" />
+          <el-input v-if="mark.choice === 'correct'" v-model="mark.typed" maxlength="500" placeholder="改为（系统不核对手工输入的内容）" :aria-label="`第${at + 1}处改为`" />
         </template>
       </li>
     </ol>
@@ -78,7 +78,7 @@ async function takeOver(verb: string) {
         {{ verb }}
       </el-button>
       <slot />
-      <span class="hint" role="status">{{ undecidedCount ? `还有 ${undecidedCount} 处要处理` : '系统记下谁采用、确认了什么' }}</span>
+      <span class="hint" role="status">{{ undecidedCount ? `还有 ${undecidedCount} 处待处理` : '系统将记录采用人及确认内容' }}</span>
     </div>
   </div>
 </template>

@@ -12,7 +12,7 @@ const text = defineModel<string>()
 const [isEnabled, assistant] = [useAssistantOn(), useAssistant()]
 const draft = shallowRef<Schemas['CheckedDraft']>()
 const lastFill = shallowRef<{ before: string, after: string }>()
-const appendVerb = '接在已有文字后面'
+const appendVerb = '追加到已有文字之后'
 const verbs = computed(() => (text.value?.trim() ? [appendVerb, '替换已有文字'] : ['填入']))
 
 async function requestDraft() {

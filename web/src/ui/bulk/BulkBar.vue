@@ -57,12 +57,12 @@ async function takeAction() {
       </strong>
       <slot name="about" />
       <button type="button" class="as-link" :disabled="many.running" @click="many.clear()">取消选择</button>
-      <span v-if="many.checking" class="hint last">正在核对哪些可以办…</span>
+      <span v-if="many.checking" class="hint last">正在核对可办理的事项…</span>
       <span v-else-if="many.outcome" class="last">{{ many.outcome }}</span>
-      <span v-else-if="chosenOffer" class="hint last">每项各记一条办理记录；其中一项办不成，不影响其余</span>
+      <span v-else-if="chosenOffer" class="hint last">每项分别生成办理记录；个别事项办理失败不影响其余事项</span>
     </div>
     <p v-if="many.problem" class="line refusal" role="alert">
-      没能核对：{{ many.problem.title }} <button type="button" class="as-link" @click="many.check()">重试</button>
+      核对失败：{{ many.problem.title }} <button type="button" class="as-link" @click="many.check()">重试</button>
     </p>
     <ul v-if="refusals.length && !brief && !many.running" class="refusals">
       <li v-for="{ refusal, things } in refusals" :key="refusal.why" class="line refusal">
@@ -74,11 +74,11 @@ async function takeAction() {
           </template>{{ things.length > MOST_NAMED ? `等 ${things.length} 项` : '' }}
         </span>
         <span class="why grow">{{ refusal.why }} <RouterLink v-if="refusal.mendPath" :to="refusal.mendPath" @click="emit('leave')">去补全 ›</RouterLink></span>
-        <button type="button" class="as-link last" @click="many.tick(things, false)">不选</button>
+        <button type="button" class="as-link last" @click="many.tick(things, false)">清除勾选</button>
       </li>
     </ul>
     <p v-if="readFirst.length && !many.running" class="line first">
-      <span>随机抽出 {{ readFirst.length }} 项，请先打开看过：</span>
+      <span>随机抽出 {{ readFirst.length }} 项，请先打开查看：</span>
       <span v-for="thing in readFirst" :key="thing.id">
         <RouterLink v-if="thing.path" :to="thing.path" @click="readIds.add(thing.id); emit('leave')">{{ plainText(thing.name) }} ›</RouterLink>
         <template v-else>{{ plainText(thing.name) }}</template>
@@ -88,13 +88,13 @@ async function takeAction() {
     <div v-if="many.progress" class="acts">
       <span>正在{{ many.progress.word }}：{{ many.progress.passed }} / {{ many.progress.total }}</span>
       <el-progress :percentage="Math.round(100 * many.progress.passed / many.progress.total)" :show-text="false" :stroke-width="8" class="progress" />
-      <span class="hint">停止或者关闭页面，已办的仍然有效</span>
+      <span class="hint">停止或关闭页面后，已办理的事项仍然有效</span>
       <el-button class="stop" :loading="many.progress.stopping" @click="many.stop()">停止</el-button>
     </div>
     <div v-else class="acts">
       <label v-if="chosenOffer?.text && count" class="text">
         <span>{{ chosenOffer.text.required ? '理由' : '意见' }}</span>
-        <el-input v-model="text" :placeholder="chosenOffer.text.required ? '必填，记入每一项' : '可不填；记入每一项'" maxlength="500" @input="lacksReason = false" />
+        <el-input v-model="text" :placeholder="chosenOffer.text.required ? '必填，记入每一项' : '选填；记入每一项'" maxlength="500" @input="lacksReason = false" />
         <span v-if="lacksReason" class="lacking fault" role="alert">请填写理由。</span>
       </label>
       <span class="last" />
@@ -111,7 +111,7 @@ async function takeAction() {
         </template>
       </el-dropdown>
       <el-button v-if="chosenOffer" type="primary" :disabled="!count" :loading="many.checking" @click="takeAction">{{ verb }}</el-button>
-      <span v-else-if="many.idle" class="hint">所选的事项现在没有您能批量办理的步骤</span>
+      <span v-else-if="many.idle" class="hint">所选事项暂无您可批量办理的步骤</span>
     </div>
     <RequestForm v-if="chosenOffer?.fields" v-model:open="isFormOpen" :path="chosenOffer.path ?? ''" :own="chosenOffer.fields" :send="many.take" :title="verb"
       :verb="verb"

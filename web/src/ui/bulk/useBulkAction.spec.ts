@@ -63,5 +63,5 @@ it('stops after the part that is on its way, and keeps the rest ticked', async (
   await (await begun).ended
   expect(taken).toHaveLength(1)
   expect(many.things).toHaveLength(16)
-  expect(many.outcome).toBe('已接受 9 项，1 项没有办成，15 项尚未办理')
+  expect(many.outcome).toBe('已接受 9 项，1 项办理失败，15 项尚未办理')
 })

@@ -52,7 +52,7 @@ export function useBulkAction(how: ManyHow = {}) {
   function verdict(id: string): NotDone | null | undefined {
     if (!ticked.value.has(id)) return undefined
     if (verdicts.value.has(id) || !chosen.value || checking.value) return verdicts.value.get(id)
-    return { id, code: 'other-kind', why: `这一项不能在这里${chosen.value.word}，请打开后办理。`, errors: null, mendPath: null }
+    return { id, code: 'other-kind', why: `该项不能在此处${chosen.value.word}，请打开后办理。`, errors: null, mendPath: null }
   }
 
   /** Forms that were fetched for this selection, by act. */
@@ -97,7 +97,7 @@ export function useBulkAction(how: ManyHow = {}) {
       if (on) next.set(thing.id, thing)
       else next.delete(thing.id)
     }
-    if (next.size > MOST_TICKED) return showProblem(new Problem(422, 'too-many-things', `一次最多选 ${MOST_TICKED} 项，请缩小范围，分几次办理。`))
+    if (next.size > MOST_TICKED) return showProblem(new Problem(422, 'too-many-things', `一次最多选 ${MOST_TICKED} 项，请缩小范围，分批办理。`))
     setTicked(next)
     latestCheck++
     checking.value = next.size > 0 && how.checks?.() !== false
@@ -131,8 +131,8 @@ export function useBulkAction(how: ManyHow = {}) {
     finally {
       const finishedIds = new Set([...done, ...kept])
       const left = progress.value.total - passed()
-      const summary = [`已${offer.word} ${done.length} 项`, refused.size && `${refused.size} 项没有办成`, left && `${left} 项尚未办理`].filter(Boolean).join('，')
-      if (kept.length) showPending(`${kept.length} 项已填好，等企业负责人签署。`)
+      const summary = [`已${offer.word} ${done.length} 项`, refused.size && `${refused.size} 项办理失败`, left && `${left} 项尚未办理`].filter(Boolean).join('，')
+      if (kept.length) showPending(`${kept.length} 项已填好，待企业负责人签署。`)
       if (done.length) showSuccess(summary)
       ;[failures.value, outcome.value, progress.value] = [refused, passed() ? summary : '', undefined]
       setTicked(new Map([...ticked.value].filter(([id]) => !finishedIds.has(id))))

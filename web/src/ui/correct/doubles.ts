@@ -32,8 +32,8 @@ export async function askForDoubles(path: string, body: unknown) {
     h('br'),
     excerptOf(one.matter.text),
   ])))
-  const title = type === 'task' ? '这家企业已有没去的任务，可以一次检查' : '可能已经登记过'
-  const isConfirmed = await ElMessageBox.confirm(message, title, { confirmButtonText: '仍然登记', cancelButtonText: '先不登记', type: 'warning' })
+  const title = type === 'task' ? '该企业有尚未开展的检查任务，可合并检查' : '可能已登记过'
+  const isConfirmed = await ElMessageBox.confirm(message, title, { confirmButtonText: '仍然登记', cancelButtonText: '暂不登记', type: 'warning' })
     .then(() => true, () => false)
-  if (!isConfirmed) throw new Problem(422, 'likely-double', '尚未登记', `可能与${duplicates[0]!.number}重复。核对后可以再提交。`)
+  if (!isConfirmed) throw new Problem(422, 'likely-double', '尚未登记', `可能与${duplicates[0]!.number}重复。核对后可再提交。`)
 }

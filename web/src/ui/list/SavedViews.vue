@@ -32,7 +32,7 @@ function apply(view: ListView) {
 <template>
   <el-popover v-model:visible="open" trigger="click" :width="280" placement="bottom-end">
     <template #reference><el-button :icon="Collection" aria-label="我的视图" title="我的视图" /></template>
-    <p v-if="views.length === 0" class="hint">暂无保存的视图。选好条件、列和排序后，起个名字保存，下次一点就到。</p>
+    <p v-if="views.length === 0" class="hint">暂无保存的视图。设置条件、列和排序后命名保存，下次可直接打开。</p>
     <ul class="views">
       <li v-for="one in views" :key="one.name">
         <button type="button" class="as-link" @click="apply(one.view)">{{ one.name }}</button>

@@ -35,7 +35,7 @@ export function useTicks<Row>(how: TicksHow<Row>) {
   async function tickAll() {
     fetching.value = true
     try {
-      if (how.total() > MOST_TICKED) throw new Problem(422, 'too-many-things', `一次最多选 ${MOST_TICKED} 项，现在是 ${how.total()} 项。请缩小范围，分几次办理。`)
+      if (how.total() > MOST_TICKED) throw new Problem(422, 'too-many-things', `一次最多选 ${MOST_TICKED} 项，当前为 ${how.total()} 项。请缩小范围，分批办理。`)
       const rows = await how.all()
       many.clear()
       tick(rows, true)

@@ -37,7 +37,7 @@ async function confirm() {
 <template>
   <ActionDialog v-model:open="open" :model-value="answers" title="批量上传签章件" verb="确认上传" :next="pages.length ? summary : ''" :save="confirm" wide>
     <div v-if="!pages.length && !progress" class="start">
-      <p>将签名、盖章的文书、送达回证和询问笔录一起扫描成一个 PDF，或逐页拍照，最多 {{ readingLimits.pages }} 页。系统按每页的核验码或页眉分到各份文书，经您确认后上传。</p>
+      <p>将签名、盖章的文书、送达回证和询问笔录一起扫描成一个 PDF，或逐页拍照，最多 {{ readingLimits.pages }} 页。系统按每页的核验码或页眉归入对应文书，经您确认后上传。</p>
       <input ref="input" type="file" class="only-read" :accept="readableFiles" multiple tabindex="-1" aria-hidden="true"
         @change="choose($event.target as HTMLInputElement)">
       <el-button @click="input?.click()">选择扫描件</el-button>

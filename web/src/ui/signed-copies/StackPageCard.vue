@@ -21,7 +21,7 @@ const describe = (paper: PaperCopies) => `${paper.title} ${paper.number ?? (pape
       <span>扫描件第 {{ page.place }} 页</span>
       <StateTag v-if="page.by === 'code'" word="核验码相符" tone="good" />
       <StateTag v-else-if="page.by === 'heading'" word="按页眉推测" tone="near" />
-      <StateTag v-else-if="chosen && page.code && page.code !== chosen.checkCode" word="核验码不是该文书的" tone="bad" />
+      <StateTag v-else-if="chosen && page.code && page.code !== chosen.checkCode" word="核验码与该文书不符" tone="bad" />
       <StateTag v-else-if="page.paperId" word="手工指定" />
       <span v-else class="hint">{{ page.note }}</span>
       <el-select :model-value="page.paperId" size="small" placeholder="不上传" clearable :disabled="disabled" :aria-label="`第 ${page.place} 页所属文书`"

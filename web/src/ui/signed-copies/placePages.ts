@@ -69,6 +69,6 @@ export function orderPages<Page extends PageMarks>(pages: readonly Page[]): Page
 export function doubtPages(pages: readonly PageMarks[]) {
   const headings = pages.flatMap(page => readHeading(page) ?? [])
   const other = headings.find(heading => heading.of !== pages.length)
-  if (other) return `页眉写明共 ${other.of} 页，现有 ${pages.length} 页，请核对是否漏页或多页。`
+  if (other) return `页眉标注共 ${other.of} 页，现有 ${pages.length} 页，请核对是否漏页或多页。`
   return new Set(headings.map(heading => heading.page)).size < headings.length ? '有页码重复的页面，请核对。' : ''
 }

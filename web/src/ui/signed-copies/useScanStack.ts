@@ -99,7 +99,7 @@ export function useScanStack(papersOfMatter: () => readonly PaperCopies[]) {
   async function save() {
     const open = groups.value.filter(group => !group.answer.isSaved)
     if (progress.value) throw new Problem(422, 'required', '扫描件尚未识别完毕', '请稍候。')
-    if (groups.value.length === 0) throw new Problem(422, 'required', '没有可上传的页面', '请选择扫描件，并为页面指定文书。')
+    if (groups.value.length === 0) throw new Problem(422, 'required', '暂无可上传的页面', '请选择扫描件，并为页面指定文书。')
     for (const group of open) group.answer.fault = findLack(group)
     if (open.every(group => !group.answer.fault))
       for (const [at, group] of open.entries()) {

@@ -70,7 +70,7 @@ it.each([['money', '3万5'], ['money', '12,5'], ['money', '6万'], ['investment'
     expect(notice()).toContain(text)
   })
 
-it.each([['text', '一二三四五', '最后 2 个字'], ['money', '1.239', '1.24']])('says what is lost of the %s %s', async (kind, text, said) => {
+it.each([['text', '一二三四五', '超出的 2 个字'], ['money', '1.239', '1.24']])('says what is lost of the %s %s', async (kind, text, said) => {
   await typeInto(kind, text)
   expect(notice()).toContain(said)
 })

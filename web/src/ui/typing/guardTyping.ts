@@ -4,11 +4,11 @@ import { anyRefused, type Field, isNumberField, labelOf, refuse, release } from 
 type Kind = TimeKind | 'number'
 
 const advice: Record<Kind, string> = {
-  date: '不是完整、存在的日期，请照 2026-03-02 填写',
-  datetime: '不是完整、存在的时间，请照 2026-03-02 07:00 填写',
-  month: '不是完整、存在的月份，请照 2026-03 填写',
-  time: '不是存在的时刻，请照 07:00 填写',
-  number: '不是数字，请照 32000 或者 1200.50 填写，不带单位',
+  date: '日期无效，请按 2026-03-02 的格式填写',
+  datetime: '时间无效，请按 2026-03-02 07:00 的格式填写',
+  month: '月份无效，请按 2026-03 的格式填写',
+  time: '时刻无效，请按 07:00 的格式填写',
+  number: '请填写数字，如 32000 或 1200.50，不带单位',
 }
 
 /** Each field's text before the typing that has not been validated yet. */
@@ -48,8 +48,8 @@ function setFieldText(field: Field, text: string, kind: Kind) {
 
 function outOfBounds(field: Field, value: number) {
   const [min, max] = [field.getAttribute('min'), field.getAttribute('max')]
-  if (min && value < Number(min)) return `太小，最小是 ${min}`
-  return max && value > Number(max) ? `太大，最大是 ${max}` : undefined
+  if (min && value < Number(min)) return `不得小于 ${min}`
+  return max && value > Number(max) ? `不得大于 ${max}` : undefined
 }
 
 /** Runs before the component reads the text. The component gets a format that it cannot misread, or else its earlier day. A refused number
@@ -58,7 +58,7 @@ function validateField(field: Field): boolean {
   const [kind, before, typed] = [kindOf(field), textBefore.get(field), field.value.trim()]
   textBefore.delete(field)
   if (!kind || before === undefined || !typed) return true
-  const refuseTyped = (why: string) => refuse(field, `“${typed}”${why}。这一栏现在是${field.value ? `“${field.value}”` : '空的'}，`)
+  const refuseTyped = (why: string) => refuse(field, `“${typed}”${why}。该栏当前为${field.value ? `“${field.value}”` : '空的'}，`)
   const parsedText = parseTyped(field, kind)
   const fault = parsedText === undefined ? advice[kind] : kind === 'number' ? outOfBounds(field, Number(parsedText)) : undefined
   const fallback = kind === 'number' ? '' : before
@@ -70,8 +70,8 @@ function validateField(field: Field): boolean {
   // The component itself rounds numbers, and drops days that are barred or in the wrong order.
   checks.set(field, () => {
     const keptValue = parseTyped(field, kind)
-    if (kind === 'number') { if (keptValue && Number(keptValue) !== Number(parsedText)) refuseTyped('不合这一栏的位数或者间隔') }
-    else if (field.value === before && keptValue?.slice(0, 16) !== parsedText?.slice(0, 16)) refuseTyped('不在可以选择的范围内')
+    if (kind === 'number') { if (keptValue && Number(keptValue) !== Number(parsedText)) refuseTyped('不符合该栏的位数或间隔要求') }
+    else if (field.value === before && keptValue?.slice(0, 16) !== parsedText?.slice(0, 16)) refuseTyped('不在可选择的范围内')
   })
   return true
 }
@@ -86,7 +86,7 @@ function runChecks() {
 
 function reportCutText(field: Field, text: string, room: number) {
   const lost = text.replace(/\r\n/g, '\n').length - room
-  if (text && lost > 0) setTimeout(() => refuse(field, `最多 ${field.maxLength} 个字，刚才输入的最后 ${lost} 个字没有写进去。`))
+  if (text && lost > 0) setTimeout(() => refuse(field, `最多 ${field.maxLength} 个字，超出的 ${lost} 个字未录入。`))
 }
 
 function beforeInput(event: InputEvent) {
@@ -104,7 +104,7 @@ function onLeave(event: Event) {
   validateField(field)
   if (event.type !== 'blur') return
   // The browser's own date field shows an impossible day, and holds nothing.
-  if (field.validity.badInput) refuse(field, '没有填完整，或者没有这一天。')
+  if (field.validity.badInput) refuse(field, '未填写完整，或日期不存在。')
   setTimeout(runChecks)
 }
 

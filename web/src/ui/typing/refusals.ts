@@ -15,7 +15,7 @@ export const labelOf = (field: Field) => field.getAttribute('aria-label') ?? fie
 export function refuse(field: Field, why: string) {
   release(field)
   const label = labelOf(field)
-  const line = Object.assign(document.createElement('p'), { textContent: `${label ? `${label}：` : ''}${why}改正或者点“知道了”以后才能提交。` })
+  const line = Object.assign(document.createElement('p'), { textContent: `${label ? `${label}：` : ''}${why}改正或点击“知道了”后方可提交。` })
   line.append(Object.assign(document.createElement('button'), { type: 'button', textContent: '知道了', onclick: () => release(field) }))
   refusedFields.set(field, { left: field.value, line })
   field.setAttribute('data-refused', '')

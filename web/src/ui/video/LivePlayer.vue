@@ -46,7 +46,7 @@ watch(() => connection.value?.stream.value, (stream) => {
 <template>
   <div class="live-player" :class="{ picture: !soundOnly }">
     <video v-show="!soundOnly" ref="video" :aria-label="label" playsinline @playing="playing = true" />
-    <p v-if="statusText" role="status">{{ soundOnly && connection?.state.value !== 'refused' ? `还没有收到${label}` : statusText }}</p>
+    <p v-if="statusText" role="status">{{ soundOnly && connection?.state.value !== 'refused' ? `尚未收到${label}` : statusText }}</p>
     <div class="live-tools">
       <button v-if="connection?.state.value === 'refused'" type="button" @click="restart">重试</button>
       <button v-if="playing && silenced" type="button" @click="play(true)">打开声音</button>

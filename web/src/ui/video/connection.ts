@@ -8,8 +8,8 @@ export type Connection = ReturnType<typeof connect>
 
 const renewEvery = 10_000
 const connectWithin = 20_000
-const unreachableText = '连不上视频服务，正在重试。一直这样的，请系统管理员检查视频端口是否开放。'
-const interruptedText = '连接中断了，正在重新连接。'
+const unreachableText = '无法连接视频服务，正在重试。如持续无法连接，请联系系统管理员检查视频端口是否开放。'
+const interruptedText = '连接已中断，正在重新连接。'
 
 /** Whether a retry can help. It cannot once the permission is gone. */
 const isTransient = (fault: unknown) => fault instanceof Problem
@@ -42,7 +42,7 @@ function connect(signal: Signal, prepare: (peer: RTCPeerConnection) => void) {
   }
 
   function fail(fault: unknown) {
-    const why = fault instanceof Problem ? (fault.status ? fault.message : interruptedText) : '这个浏览器不支持实时视频，请换用新版浏览器。'
+    const why = fault instanceof Problem ? (fault.status ? fault.message : interruptedText) : '当前浏览器不支持实时视频，请换用新版浏览器。'
     if (isTransient(fault)) return retry(why)
     close()
     state.value = 'refused'

@@ -1,11 +1,11 @@
 /** Why a browser gave no camera or microphone, and what to do about it. */
 export function deviceTrouble(fault: unknown, device: string): string {
-  if (!isSecureContext) return `网址不是 https 开头，浏览器不让使用${device}。请系统管理员启用 https。`
+  if (!isSecureContext) return `当前网址未使用 https，浏览器禁止使用${device}。请联系系统管理员启用 https。`
   switch ((fault as Error | undefined)?.name) {
-    case 'NotAllowedError': return `没有得到使用${device}的许可。请在浏览器的网站设置里允许，再试一次。`
-    case 'NotFoundError': return `没有找到${device}。`
-    case 'NotReadableError': return `${device}正被别的应用占用。请关掉那个应用，再试一次。`
-    default: return `打不开${device}。请再试一次，或者换用新版浏览器。`
+    case 'NotAllowedError': return `未获得${device}的使用权限。请在浏览器的网站设置中允许后重试。`
+    case 'NotFoundError': return `未找到${device}。`
+    case 'NotReadableError': return `${device}正被其他应用占用，请关闭该应用后重试。`
+    default: return `无法打开${device}。请重试，或换用新版浏览器。`
   }
 }
 

@@ -52,22 +52,22 @@ export function handsOn(phone) {
     picture: name => phone.page.screenshot({ path: join(pictures, `phone-${name}.png`) }),
     async signIn(name) {
       await phone.page.getByLabel('账号').fill(name)
-      await phone.page.getByLabel('口令', { exact: true }).fill(password)
+      await phone.page.getByLabel('密码', { exact: true }).fill(password)
       await phone.exactly('登录')
     },
     async choosePin() {
-      await phone.page.getByLabel('解锁口令').fill(pin)
-      await phone.page.getByLabel('再输一次').fill(pin)
+      await phone.page.getByLabel('解锁密码').fill(pin)
+      await phone.page.getByLabel('再次输入').fill(pin)
       await phone.tap('完成设置')
     },
     async unlock() {
-      await phone.page.getByLabel('解锁口令').fill(pin)
+      await phone.page.getByLabel('解锁密码').fill(pin)
       await phone.exactly('解锁')
       await phone.page.locator('.strip').waitFor()
     },
     /** Waits until tasks and the app's own files are on the phone. */
     async stocked() {
-      await phone.see('资料在手机里')
+      await phone.see('资料已存入手机')
       await phone.page.evaluate(() => navigator.serviceWorker.ready.then(() => true))
     },
     give: (word, files) => phone.page.locator('label').filter({ hasText: word }).locator('input:enabled').first().setInputFiles(files),
@@ -84,7 +84,7 @@ export function handsOn(phone) {
         await phone.page.mouse.up()
       }
       await phone.picture('sign')
-      await phone.tap('签好了')
+      await phone.tap('签名完成')
     },
   })
 }

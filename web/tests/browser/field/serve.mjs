@@ -4,7 +4,7 @@ import { until } from '../stations.mjs'
 /** From the list of tasks and back to it: waits until the wording of orders is on the phone. */
 export async function stockedForOrders(phone) {
   await phone.tap('送达文书')
-  await phone.see('责令改正的条文在手机里')
+  await phone.see('责令改正的条文已存入手机')
   await phone.page.getByRole('link', { name: '返回' }).click()
 }
 
@@ -35,7 +35,7 @@ export async function orderOnSite(phone, { cause = '危废', demand = '将现存
   await fillEmpty(phone, [[/法定代表人|负责人|经营者/, '丁大山'], [/住所|住址|经营场所/, '商州区沙河子桥北']])
   await page.getByLabel('违法行为').fill(cause)
   await page.locator('.ground').first().click()
-  if (!await page.getByLabel('这一项的事实').inputValue()) await page.locator('.sentence', { hasText: fact }).first().click()
+  if (!await page.getByLabel('该项的事实').inputValue()) await page.locator('.sentence', { hasText: fact }).first().click()
   await phone.picture('order-facts')
   await phone.type('改正内容', demand)
   await phone.exactly('15 日')
@@ -45,7 +45,7 @@ export async function orderOnSite(phone, { cause = '危废', demand = '将现存
   await phone.see('三、救济途径和期限')
   await phone.picture('order-text')
   await phone.tap('交给对方签收')
-  await phone.see(/谁签收|别人代收/)
+  await phone.see(/签收人|别人代收/)
   if (await page.getByText('别人代收').count() > 0) await phone.tap('别人代收')
   await (clerk ? phone.exactly('负责收件的人') : page.locator('.chip').first().click())
   if (clerk) await phone.type('部门和职务', '办公室主任')
@@ -55,7 +55,7 @@ export async function orderOnSite(phone, { cause = '危废', demand = '将现存
   await phone.see('签字只表示收到')
   await phone.picture('serve')
   await signReceipt(phone, 3)
-  await phone.tap('好了')
+  await phone.tap('完成')
 }
 
 /** The latest order, once the server has one. */

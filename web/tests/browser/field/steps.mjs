@@ -4,15 +4,15 @@ import { createHash } from 'node:crypto'
 export async function arrive(phone, task) {
   await phone.page.goto(new URL(`/field/tasks/${task.id}`, phone.page.url()).href)
   await phone.unlock()
-  await phone.see('我到了，开始检查')
+  await phone.see('已到达，开始检查')
   await phone.picture('look-here')
-  await phone.tap('我到了，开始检查')
+  await phone.tap('已到达，开始检查')
   await phone.see('亮证和告知')
   return new URL(phone.page.url()).pathname.replace('/door', '')
 }
 
 export async function atDoor(phone) {
-  await phone.tap('已经出示')
+  await phone.tap('已出示')
   await phone.tap('对方已确认')
   await phone.tap('不申请')
   await phone.type('现场负责人', '王川')
@@ -105,24 +105,24 @@ export async function answer(phone, shoot, finding) {
 
 /** Says what each exhibit shows that does not say so yet. */
 export async function describe(phone) {
-  const bare = phone.page.locator('a.exhibit').filter({ hasText: '还没写说明' })
+  const bare = phone.page.locator('a.exhibit').filter({ hasText: '尚未填写说明' })
   for (let left = await bare.count(); left > 0; left--) {
     await bare.first().click()
-    await phone.type(/拍摄对象|录音的摘要/, '窑尾烟囱')
+    await phone.type(/拍摄对象|录音内容摘要/, '窑尾烟囱')
     await phone.type('证明内容', '连续排放')
-    await phone.tap('好了')
-    await phone.page.waitForFunction(now => document.querySelector('.chips') && document.body.innerText.split('还没写说明').length === now, left)
+    await phone.tap('完成')
+    await phone.page.waitForFunction(now => document.querySelector('.chips') && document.body.innerText.split('尚未填写说明').length === now, left)
   }
 }
 
 export async function conclude(phone, found) {
   await phone.tap('现场情况和结论')
-  await phone.tap(found ? '发现违法行为' : '没有发现')
+  await phone.tap(found ? '发现违法行为' : '未发现')
   await phone.page.locator('[aria-pressed=true]').waitFor()
   for (const box of await phone.page.locator('textarea[placeholder=必填]').all()) if (!await box.inputValue()) await box.fill('责令立即改正。')
   const box = phone.page.getByLabel('违法情况')
   if (found) await box.fill(`${await box.inputValue()}现场负责人称夜班人手不足。`)
-  await phone.tap('结束检查，读全文')
+  await phone.tap('结束检查，阅读全文')
 }
 
 export async function read(phone) {

@@ -43,7 +43,7 @@ export async function takeTour(page, size) {
     await picture(page, `tour-${size.width}-${at + 1}`)
     screenshots.push(await page.screenshot())
     if (address !== 'publication/') continue
-    const published = await inNewTab(page, '到公开网站上看')
+    const published = await inNewTab(page, '在公开网站查看')
     await expectText(published, firm)
     await published.close()
   }

@@ -27,7 +27,7 @@ const line = { clicks: 0, code: '', complaint: '', number: '', task: '', file: '
 
 const complain = () => citizen('/public/complaint', async page => {
   await page.getByRole('radio', { name: '扬尘' }).click()
-  await page.getByRole('textbox', { name: '在哪里' }).fill('厂区北门外的料场')
+  await page.getByRole('textbox', { name: '事发地点' }).fill('厂区北门外的料场')
   await page.locator('.county select').selectOption('611024')
   await expectText(page, '会送到')
   await press(page, '下一步')
@@ -90,7 +90,7 @@ async function linkage() {
   await click(lead.locator('.el-table__row', { hasText: '夜里装卸熟料' }).locator('td:not(.el-table-column--selection)').locator('a, button'))
   await visitSite(matter, 'zhifa2', line.task, violation, ['北门外的熟料堆场'])
   // The page that is open follows by itself.
-  await expectText(lead, violation, reply, '一并答复同一件事的另 1 件')
+  await expectText(lead, violation, reply, '一并答复同一事项的其他 1 件')
   await click(button(lead, '审核并答复'))
   await click(button(lead, '复制答复'))
   await expectText(lead, '已答复', '已办结')
@@ -158,7 +158,7 @@ async function answer() {
   await submit(lead, '提出奖励')
   const head = await fromInbox('juzhang', await lead.locator('main dd a[href^="/rewards/"]').getAttribute('href'), '批准', { says: [yuan(reward)] })
   await doAct(head, '批准')
-  await expectText(head, '不问姓名')
+  await expectText(head, '无需提供姓名')
 }
 
 async function pay() {

@@ -29,7 +29,7 @@ async function seal() {
   line.draw = here(page)
   // Left open, the window would follow every signal of the other matters.
   await page.goto('about:blank')
-  return citizen(`/public${line.draw}`, phone => expectText(phone, '名单已经封存，尚未公开'))
+  return citizen(`/public${line.draw}`, phone => expectText(phone, '名单已封存，尚未公开'))
 }
 
 async function draw() {
@@ -113,7 +113,7 @@ async function publish() {
     expected(/^(409|422) POST .*\/publish$/)
   })
   const faults = await citizen(`/public${line.draw}`, async page => {
-    await expectText(page, '家全部对得上', line.firm)
+    await expectText(page, '家全部一致', line.firm)
     const [saved] = await Promise.all([page.waitForEvent('download'), page.getByRole('link', { name: '下载全部材料' }).click()])
     const verifier = new URL('../../../../tools/Qingjian.Verifier/bin/Release/qj-verify.dll', import.meta.url).pathname
     const { status, stdout, stderr } = spawnSync('dotnet', [verifier, await saved.path()], { encoding: 'utf8' })

@@ -22,7 +22,7 @@ async function verdict() {
   // The simulated plant may also get an order for values that stand still by chance, and that one cannot be upheld.
   const issued = async () => (await ask(page, `/api/orders?q=${encodeURIComponent(firm)}&state=issued`)).items
   line.order = await until('an order of the power plant', async () => (await issued()).find(one => one.title.includes('超标')))
-  await fromList('jianguan', '/verdicts', '超标', { search: firm, says: ['限值', '规则', '规则摘要', '逐步推算', /原文|待法制确认|转引|可信/] })
+  await fromList('jianguan', '/verdicts', '超标', { search: firm, says: ['限值', '规则', '规则校验值', '逐步推算', /原文|待法制确认|二手资料|可信/] })
 }
 
 async function answer() {

@@ -80,7 +80,7 @@ export async function openCounty(desk, { slips }) {
   await fill(page, '缴款银行', '示例银行旌德支行')
   await picture(page, 'county/01-agency')
   await press(page, '保存')
-  await press(page, '已核对，从下一号接着编')
+  await press(page, '已核对，从下一号续编')
 
   await page.getByRole('button', { name: '上传人员名单' }).waitFor()
   await page.locator('main input[type=file]').setInputFiles(roster)
@@ -101,7 +101,7 @@ export async function openCounty(desk, { slips }) {
   await lead.locator('.import input[type=file]').setInputFiles(firms)
   await confirmColumns(lead, lead.getByRole('region', { name: '检查结果' }))
   await picture(lead, 'county/06-firms')
-  await lead.getByRole('button', { name: /种都先空着$/ }).click()
+  await lead.getByRole('button', { name: /种暂时留空$/ }).click()
   await press(lead, '导入 300 行')
   await lead.locator('.check h2', { hasText: '已导入 300 行' }).waitFor()
   await settled(lead)
@@ -111,7 +111,7 @@ export async function openCounty(desk, { slips }) {
 export async function approveOwnPost(desk) {
   const page = await desk(staff.head)
   await page.getByRole('link', { name: /担任法制审核/ }).first().click()
-  await expectText(page, '1 个岗位等您批准')
+  await expectText(page, '1 个岗位待您批准')
   await picture(page, 'county/07-approve')
   await press(page, '批准')
   await expectText(page, '本局允许管理员兼任')

@@ -32,8 +32,8 @@ export async function setUp(page, link, { name, account, smallOffice = false, no
   if (noLoggers) await page.getByText('本局不接收自动监测数据').click()
   await fill(page, '姓名', name)
   await fill(page, '账号', account)
-  await fill(page, '口令', ownPassword)
-  await fill(page, '再填一次口令', ownPassword)
+  await fill(page, '密码', ownPassword)
+  await fill(page, '再次输入密码', ownPassword)
   await picture(page, 'opening/00-setup')
   await press(page, '创建')
   await meetPolicy(page)
@@ -44,14 +44,14 @@ async function meetPolicy(page) {
     const next = page.locator('header.top, main.password form, main.factor form').first()
     await next.waitFor()
     if (await page.locator('main.password').count() > 0) {
-      await fill(page, '新口令', ownPassword)
+      await fill(page, '新密码', ownPassword)
       await press(page, '修改')
       await page.locator('main.password').waitFor({ state: 'detached' })
     }
     else if (await page.locator('main.factor').count() > 0) {
       await fill(page, '动态码', codeOf(await page.innerText('main.factor code')))
       await press(page, '启用')
-      await press(page, '我已经保存好了')
+      await press(page, '我已保存')
       await page.locator('main.factor').waitFor({ state: 'detached' })
     }
     else return settled(page)
@@ -72,7 +72,7 @@ export async function takeSlips(page) {
     slip.querySelector('b').textContent,
     { account: slip.querySelector('[data-slip=account]').textContent, password: slip.querySelector('[data-slip=password]').textContent },
   ]))
-  await press(page, '打印口令条')
+  await press(page, '打印密码条')
   await press(page, '完成')
   return read
 }

@@ -31,7 +31,7 @@ const exportSheet = () => perform(() => download('/api/monitoring-appraisals/she
         <el-option v-for="back in 6" :key="back" :value="thisYear() + 1 - back" :label="`${thisYear() + 1 - back}年`" />
       </el-select>
       <p>
-        <span class="hint">下面按现在的数据计算，未经审定。</span>
+        <span class="hint">以下按当前数据计算，未经审定。</span>
         <RouterLink v-for="one in yearAppraisals" :key="one.id" :to="`/monitoring-appraisals/${one.id}`">
           {{ dayText(one.submittedAt) }} 提交的评分表 <StateTag v-bind="words.YearAppraisalState[one.state]" />
         </RouterLink>

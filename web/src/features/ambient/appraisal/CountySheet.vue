@@ -23,7 +23,7 @@ function showFigure(county: County, at: number) { [opened.value, isDrawerOpen.va
   <div class="sheet in-column">
     <p class="hint">
       数据截至 {{ shortText(sheet.at) }}。依据：<RouterLink :to="`/rules/${sheet.digest}`">{{ sheet.source }}</RouterLink>
-      <b v-if="sheet.exampleOnly" class="example">权重是示例，正式使用前请换成本市的评估办法。</b>
+      <b v-if="sheet.exampleOnly" class="example">权重为示例，正式使用前请替换为本市的评估办法。</b>
     </p>
     <figure v-if="scoredCounties.length">
       <figcaption><span v-for="(_, at) in sheet.indicators" :key="at"><i :style="colour(at)" /> {{ nameOf(at) }}</span></figcaption>
@@ -35,7 +35,7 @@ function showFigure(county: County, at: number) { [opened.value, isDrawerOpen.va
         <b class="number">{{ county.points?.toFixed(1) }}</b>
       </div>
     </figure>
-    <EmptyState v-else kind="empty" title="暂无区县可以计分" detail="批准各区县的监测方案，揭晓盲样考核，反馈质量核查之后，这里按数据计分排名。" />
+    <EmptyState v-else kind="empty" title="暂无可计分的区县" detail="批准各区县的监测方案，揭晓盲样考核，反馈质量核查后，在此按数据计分排名。" />
     <el-table v-if="sheet.counties.length" :data="sheet.counties" size="small">
       <TableColumn v-slot="{ row }" :of="sheet.counties" label="名次" width="70">{{ row.rank ?? '不排名' }}</TableColumn>
       <TableColumn v-slot="{ row }" :of="sheet.counties" label="区县">{{ row.name }}</TableColumn>
@@ -57,7 +57,7 @@ function showFigure(county: County, at: number) { [opened.value, isDrawerOpen.va
     <el-drawer v-model="isDrawerOpen" :title="opened && `${opened.county.name} ${nameOf(opened.at)} ${opened.figure.percent}%`"
       size="min(640px, 96vw)" append-to-body>
       <template v-if="opened">
-        <p class="hint">{{ sheet.indicators[opened.at]!.definition }}{{ opened.figure.points === null ? '' : `这一项得${opened.figure.points}分。` }}</p>
+        <p class="hint">{{ sheet.indicators[opened.at]!.definition }}{{ opened.figure.points === null ? '' : `该项得${opened.figure.points}分。` }}</p>
         <el-table :data="opened.figure.rows" size="small">
           <TableColumn v-slot="{ row }" :of="opened.figure.rows" label="记录" min-width="140">
             <RouterLink :to="row.path" @click="isDrawerOpen = false">{{ plainText(row.title) }}</RouterLink>

@@ -24,7 +24,7 @@ const unplannedSites = computed(() => data.value?.sites.filter(site => !data.val
 
 const months = { choices: Object.fromEntries(Array.from({ length: 12 }, (_, at) => [at + 1, `${at + 1}月`])) }
 const siteForm: Partial<FormOptions> & { verb: string } = {
-  verb: '添加', next: '同一点位、同一频次的，替换原有的一行。', initial: { pace: 'monthly', firstMonth: '1', lastMonth: '12' },
+  verb: '添加', next: '同一点位、同一频次的记录将替换原记录。', initial: { pace: 'monthly', firstMonth: '1', lastMonth: '12' },
   overrides: ({ siteId }) => ({
     siteId: { choices: choicesFrom(data.value?.sites), onChange: filled => { filled.factors = [] } },
     factors: { kind: 'checkboxes', choices: choicesFrom(data.value?.sites.find(site => site.id === siteId)?.factors), hint: siteId ? '' : '请先选择点位。' },
@@ -45,11 +45,11 @@ async function drop({ siteId, pace }: Schemas['MonitoringTask']) {
     :state="it => words.MonitoringPlanState[it.state]" :beside="['dropSite']" :looks="{ planSite: { primary: true } }"
     :facts="it => [['手工点位', `${it.manual} 个`], ['自动点位', `${it.automatic} 个`]]" :form="() => siteForm">
     <h3 class="subheading">完成情况</h3>
-    <p class="hint">一个项目在一个周期里有值算一项次；没有结束的周期不计入。按季度、半年、全年的，记在周期的最后一个月。</p>
+    <p class="hint">一个项目在一个周期中有值计为一项次；未结束的周期不计入。按季度、半年、全年监测的项目记入周期的最后一个月。</p>
     <LoadState v-slot="{ data: { lines, sites } }" :load="load">
       <PlanMonths :lines="lines" :editable="thing.state === 'draft' && session.may('writeReports')" @drop="drop" />
-      <p v-if="unplannedSites.length" class="box-caution caution">没有列入方案的点位：{{ unplannedSites.map(site => site.name).join('、') }}</p>
-      <p v-else-if="!sites.length" class="box-caution caution">这个区县尚未登记点位，请先登记。</p>
+      <p v-if="unplannedSites.length" class="box-caution caution">未列入方案的点位：{{ unplannedSites.map(site => site.name).join('、') }}</p>
+      <p v-else-if="!sites.length" class="box-caution caution">该区县尚未登记点位，请先登记。</p>
     </LoadState>
   </WorkflowPage>
 </template>

@@ -29,9 +29,9 @@ function barStyle(round: Round, score: number) {
   <WorkflowPage v-slot="{ thing }" :path="`/api/blind-rounds/${id}`" topic="blind-rounds" :title="it => it.title" :state="it => words.BlindRoundState[it.state]"
     :due="it => it.dueAt" :overrides="() => ({ laboratoryId: byName(ownStations) })"
     :initial="() => ({ laboratoryId: ownStations?.length === 1 ? ownStations[0]?.id : null })"
-    :looks="{ close: { confirm: '揭晓后不能再报送，各站都能看到标准值和结果。' }, void: { danger: true } }"
+    :looks="{ close: { confirm: '揭晓后无法再报送，各站均可查看标准值和结果。' }, void: { danger: true } }"
     :facts="it => [
-      ['项目', `${it.item}（${it.unit}）`], ['标准值', it.revealed ?? '揭晓之前不显示'], ['评定', describeRule(it)], ['发放', `${it.organiser} ${dateText(it.sentAt)}`],
+      ['项目', `${it.item}（${it.unit}）`], ['标准值', it.revealed ?? '揭晓前不显示'], ['评定', describeRule(it)], ['发放', `${it.organiser} ${dateText(it.sentAt)}`],
     ]">
     <h3 class="subheading">各站的结果</h3>
     <el-table :data="thing.answers" size="small">

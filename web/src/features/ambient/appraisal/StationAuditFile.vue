@@ -19,12 +19,12 @@ const id = String(useRoute().params.id)
     <p v-for="(finding, at) in thing.findings" :key="at">
       {{ at + 1 }}. <StateTag v-bind="words.StationFault[finding.severity]" /> {{ plainText(finding.text) }}
     </p>
-    <p v-if="!thing.findings.length" class="hint">没有记录问题。</p>
+    <p v-if="!thing.findings.length" class="hint">暂无问题记录。</p>
     <h3 v-if="thing.mendings.length" class="subheading">整改情况</h3>
     <p v-for="(mending, at) in thing.mendings" :key="at">
       <span class="hint">{{ shortText(mending.at) }} {{ mending.by }}</span> {{ plainText(mending.text) }} <FileLinks :ids="mending.fileIds" />
     </p>
-    <h3 class="subheading">登记核查时的能力 <RouterLink class="beside-heading" :to="`/laboratories/${thing.laboratoryId}`">看现在的</RouterLink></h3>
+    <h3 class="subheading">登记核查时的能力 <RouterLink class="beside-heading" :to="`/laboratories/${thing.laboratoryId}`">查看当前情况</RouterLink></h3>
     <CapabilityBars :checks="thing.capability" />
   </WorkflowPage>
 </template>

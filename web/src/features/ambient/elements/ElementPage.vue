@@ -22,12 +22,12 @@ import SiteFindings from './SiteFindings.vue'
 type Assessment = Schemas['SiteAssessment']
 
 const methods = {
-  noise: '每个昼间、每个夜间的等效声级按能量平均，修约到整数后与功能区限值比较；小时数不足的不评价。',
-  groundwater: '取这段时间里最后一次采样，按最差的单项指标定类。',
-  soil: '取这段时间里最后一次采样，按用地类型选用筛选值和管制值；农用地另按 pH 值分档。',
-  ecology: '取这段时间里最后一次评价；没有报送指数的，由四个分项算出。',
-  greenhouse: '温室气体没有环境质量限值：这里只有平均值和变化，不评价达标与否。',
-  hydrocarbons: '非甲烷总烃没有国家环境质量限值：这里只有平均值和变化，不评价达标与否。',
+  noise: '每个昼间、每个夜间的等效声级按能量平均，修约到整数后与功能区限值比较；小时数不足时不评价。',
+  groundwater: '取该时段最后一次采样，按最差的单项指标定类。',
+  soil: '取该时段最后一次采样，按用地类型选用筛选值和管制值；农用地另按 pH 值分档。',
+  ecology: '取该时段最后一次评价；未报送指数时，由四个分项计算。',
+  greenhouse: '温室气体无环境质量限值，仅显示平均值和变化，不评价是否达标。',
+  hydrocarbons: '非甲烷总烃无国家环境质量限值，仅显示平均值和变化，不评价是否达标。',
 }
 const elements = Object.keys(methods) as (keyof typeof methods)[]
 
@@ -71,12 +71,12 @@ const points = computed(() => rows.value.map((found): MapPoint => ({
         </el-radio-group>
         <DayRange :from="from ?? load.data.value?.from" :to="to ?? load.data.value?.to" @update:from="day => { from = day }" @update:to="day => { to = day }" />
       </div>
-      <p class="hint">{{ methods[kind] }}只计生态环境部门的点位。</p>
+      <p class="hint">{{ methods[kind] }}仅计生态环境部门的点位。</p>
       <p v-for="rule in load.data.value?.rules" :key="rule.digest" class="hint"><RuleLink :rule="rule" /></p>
     </header>
     <LoadState :load="load">
       <template #default="{ data }">
-        <EmptyState v-if="!data.sites.length" class="card" kind="empty" :title="`还没有${words.SiteKind[data.kind].word}点位`" detail="登记点位并报送数据后，这里显示评价结果。">
+        <EmptyState v-if="!data.sites.length" class="card" kind="empty" :title="`暂无${words.SiteKind[data.kind].word}点位`" detail="登记点位并报送数据后，在此显示评价结果。">
           <RouterLink to="/sites">监测点位</RouterLink>
         </EmptyState>
         <template v-else>
@@ -92,7 +92,7 @@ const points = computed(() => rows.value.map((found): MapPoint => ({
           <div class="card places">
             <RegionMap v-if="divisions.tree.length" :selected="chosenRow?.site.id" class="map" :region="divisions.tree[0]!.code" :points="points" label="点位分布"
               @update:selected="id => { siteId = id }" />
-            <el-table :data="rows" size="small" max-height="280" class="sites" empty-text="没有这一类的点位"
+            <el-table :data="rows" size="small" max-height="280" class="sites" empty-text="暂无该类点位"
               :row-class-name="({ row }: { row: Assessment }) => (row === chosenRow ? 'current-row' : '')"
               @row-click="(row: Assessment) => { siteId = row.site.id }">
               <TableColumn :of="rows" label="点位" min-width="150">

@@ -53,13 +53,13 @@ const otherParts = computed(() => props.found.parts.filter(part => !charts.value
         </TableColumn>
         <template v-if="board.kind !== 'ecology'">
           <TableColumn :of="otherParts" :label="limitWord" min-width="130" align="right"><template #default="{ row }">{{ row.limit }}</template></TableColumn>
-          <TableColumn v-if="hasBars" :of="otherParts" :label="`是${limitWord.split(' ')[0]}的几倍`" min-width="300">
+          <TableColumn v-if="hasBars" :of="otherParts" :label="`相对${limitWord.split(' ')[0]}的倍数`" min-width="300">
             <template #default="{ row }">
               <div v-if="row.share !== null" class="share">
                 <span class="bar"><i :class="{ over: row.share > 1 }" :style="{ width: `${Math.min(100, row.share * 50)}%` }" /></span>
                 {{ numberText(row.share, 2) }}
               </div>
-              <span v-else class="hint">不算倍数</span>
+              <span v-else class="hint">不计算倍数</span>
             </template>
           </TableColumn>
           <TableColumn :of="otherParts" label="单项评价" min-width="120"><template #default="{ row }"><ClassTag :grade="row.grade" /></template></TableColumn>

@@ -56,7 +56,7 @@ watch(() => [props.found, props.lines], draw)
 </script>
 
 <template>
-  <div ref="box" class="chart" role="img" aria-label="各月排放量、浓度和条件；数值见下面的表" />
+  <div ref="box" class="chart" role="img" aria-label="各月排放量、浓度和条件；数值见下表" />
 </template>
 
 <style scoped>

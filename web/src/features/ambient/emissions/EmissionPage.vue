@@ -45,7 +45,7 @@ const lines = computed(() => {
       <el-button class="no-print" @click="perform(() => download('/api/emissions/export', query), '已导出')">导出</el-button>
     </header>
     <LoadState v-slot="{ data }" :load="load">
-      <EmptyState v-if="!data.industries.length && data.months.every(one => !Object.keys(one.values).length)" kind="empty" title="这一年暂无排放量和浓度"
+      <EmptyState v-if="!data.industries.length && data.months.every(one => !Object.keys(one.values).length)" kind="empty" title="该年度暂无排放量和浓度"
         detail="排放量每日按自动监测数据统计，浓度取自生态环境部门的空气站和地表水断面。" />
       <template v-else>
         <div class="compared">
@@ -68,8 +68,8 @@ const lines = computed(() => {
             </header>
             <RelationList :relations="step === 'day' ? data.byDay : data.byMonth" :unit="step === 'day' ? '天' : '个月'" />
             <p class="hint caveat">
-              秩相关系数和95%区间。一起变不等于因果：季节和天气同时影响生产和扩散。
-              这里只有自动监测的排放口，不含车辆、扬尘、农业、生活源和外来传输，也不能据此认定哪一家的责任。
+              秩相关系数和95%区间。相关不等于因果：季节和天气同时影响生产和扩散。
+              此处仅含自动监测的排放口，不含车辆、扬尘、农业、生活源和外来传输，也不能据此认定某一企业的责任。
             </p>
           </section>
         </div>

@@ -18,7 +18,7 @@ const widthStyle = (part: number | null) => ({ width: `${Math.min(100, 100 * (pa
   <section class="card">
     <header><h2>许可排放量余量</h2><RouterLink :to="`/amounts${queryText(query)}`">全部企业</RouterLink></header>
     <LoadState v-slot="{ data }" :load="load" :rows="3">
-      <p v-if="!data.length" class="hint">没有既登记了许可年排放量、又有排放量的企业。许可量在排放口的监测因子中登记。</p>
+      <p v-if="!data.length" class="hint">暂无同时具备许可年排放量和实际排放量的企业。许可量在排放口的监测因子中登记。</p>
       <template v-else>
         <div class="rolls">
           <table class="figures">
@@ -38,7 +38,7 @@ const widthStyle = (part: number | null) => ({ width: `${Math.min(100, 100 * (pa
             </tbody>
           </table>
         </div>
-        <p class="hint">速度取近30日的日均排放量。开始统计之前的排放没有计入，剩余量会偏大。</p>
+        <p class="hint">速度取近30日的日均排放量。开始统计前的排放未计入，剩余量会偏大。</p>
       </template>
     </LoadState>
   </section>

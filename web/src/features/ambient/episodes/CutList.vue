@@ -24,14 +24,14 @@ const editedCut = shallowRef<Cut>()
 const isFormOpen = ref(false)
 function edit(row: Cut) { [editedCut.value, isFormOpen.value] = [row, true] }
 async function remove(row: Cut) {
-  if (await confirmAction(`${row.enterpriseName}以后不再随预警停限产；已经下达的指令不变。`, '移出清单'))
+  if (await confirmAction(`${row.enterpriseName}此后不再随预警停限产；已下达的指令不变。`, '移出清单'))
     await perform(() => call('DELETE', `/api/emission-cuts/${row.id}`), '已移出')
 }
 </script>
 
 <template>
   <ListPage name="emission-cuts" path="/api/emission-cuts" search-for="企业名称" :row-path="row => `/sources/${row.id}`" :looks="looks"
-    :empty="{ title: '清单暂无内容', detail: '写明每家企业在黄色、橙色、红色预警时停产还是限产多少，启动预警时据此下达指令。' }">
+    :empty="{ title: '清单暂无内容', detail: '载明每家企业在黄色、橙色、红色预警时的停产或限产要求，启动预警时据此下达指令。' }">
     <template #actions="{ reload }">
       <el-button v-if="session.may('writeReports')" @click="router.push('/emission-cuts/import')">导入</el-button>
       <RequestButton path="/api/emission-cuts" word="列入企业" permission="writeReports" @done="reload" />
@@ -41,7 +41,7 @@ async function remove(row: Cut) {
       <el-button link type="primary" @click="edit(row)">修改</el-button>
       <el-button link type="primary" @click="remove(row)">移出</el-button>
     </template>
-    <template #foot><p class="hint">“限产30%”指压减30%。各污染物一栏是正常生产时的日排放量（千克）；减排量按它乘以压减比例估算。</p></template>
+    <template #foot><p class="hint">“限产30%”指压减30%。各污染物一栏为正常生产时的日排放量（千克）；减排量按该值乘以压减比例估算。</p></template>
   </ListPage>
   <RequestForm v-if="editedCut" v-model:open="isFormOpen" path="/api/emission-cuts" :title="editedCut.enterpriseName" verb="保存"
     :overrides="{ enterpriseId: null }"

@@ -56,7 +56,7 @@ const orders = computed(() => filterOrders(resultFilter.value))
           <h2 class="subheading">减排量估算</h2>
           <SavedMasses :pollutants="data.pollutants" />
           <p class="hint gap-above">
-            清单的数是假定各企业都执行时到目前应减的量。实测只含有在线监测的企业和有数据的小时，与其启动前{{ data.baselineDays }}天的平均相比；检修和订单变化也会算在里面。
+            清单数为假定各企业均执行时截至目前的应减排量。实测仅含有在线监测的企业和有数据的小时，与其启动前{{ data.baselineDays }}天的平均相比；检修和订单变化的影响也包含在内。
           </p>
         </template>
       </template>

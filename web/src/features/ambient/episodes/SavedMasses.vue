@@ -20,7 +20,7 @@ function describeChange(plants: readonly Plant[]) {
   <div class="masses">
     <section v-for="{ name, planned, plants } in pollutants" :key="name">
       <h3>{{ name }}</h3>
-      <p>{{ planned === null ? '清单没有填写排放量' : `按清单应减 ${kg(planned)}` }}</p>
+      <p>{{ planned === null ? '清单未填写排放量' : `按清单应减 ${kg(planned)}` }}</p>
       <template v-if="plants.length > 0">
         <p><b>{{ describeChange(plants) }}</b></p>
         <p class="hint">照常生产 {{ kg(sum(plants, 'usual')) }}</p><i :style="{ width: width(plants, 'usual') }" />
@@ -33,7 +33,7 @@ function describeChange(plants: readonly Plant[]) {
           </p>
         </details>
       </template>
-      <p v-else class="hint">没有可比的在线监测数据</p>
+      <p v-else class="hint">暂无可比的在线监测数据</p>
     </section>
   </div>
 </template>

@@ -36,14 +36,14 @@ async function save() {
   <template v-if="session.may('writeReports')">
     <el-button @click="router.push('/official-forecasts/import')">导入</el-button>
     <el-button type="primary" @click="openDialog">录入正式预报</el-button>
-    <ActionDialog v-model="model" v-model:open="open" title="录入正式预报" verb="发布" next="立即向社会公开，此后可以订正或者撤回。" wide :save="save"
+    <ActionDialog v-model="model" v-model:open="open" title="录入正式预报" verb="发布" next="立即向社会公开，此后可订正或撤回。" wide :save="save"
       :check="it => ({ issuedAt: it.issuedAt ? undefined : ['请填写发布时间。'] })" @done="emit('done')">
       <div class="head">
         <FormField v-slot="{ id }" field="division" label="地区" required><DivisionSelect :id="id" v-model="model.division" /></FormField>
         <FormField v-slot="{ id }" field="issuer" label="发布单位" required><el-input :id="id" v-model="model.issuer" placeholder="如省环境监测中心站" /></FormField>
         <FormField v-slot="{ id }" field="issuedAt" label="发布时间" required><MomentPicker :id="id" v-model="model.issuedAt" /></FormField>
       </div>
-      <FormField field="days" label="各天的预报" hint="没有报的日子空着。AQI范围和级别至少填一项，跨级的写成“良-轻度”。">
+      <FormField field="days" label="各天的预报" hint="未预报的日期留空。AQI范围和级别至少填一项，跨级时填写为“良-轻度”。">
         <table>
           <thead><tr><th>日期</th><th v-for="[key, label] in columns" :key="key" :class="key">{{ label }}</th></tr></thead>
           <tbody>

@@ -22,12 +22,12 @@ const isOwn = (code: string) => rowsOf(divisions.tree, []).some(one => one.code 
   <div class="board in-column">
     <header class="in-row-wide"><PageTitle /><div><EnterOfficial @done="outlook.reload()" /></div></header>
     <LoadState v-slot="{ data }" :load="outlook">
-      <p v-if="data.length === 0" class="card">暂无正式预报。录入或者导入省里下发的、会商得出的预报后，公众页面、驾驶舱和预警建议都以它为准。</p>
+      <p v-if="data.length === 0" class="card">暂无正式预报。录入或导入省级下发或会商得出的预报后，公众页面、驾驶舱和预警建议均以此为准。</p>
       <OfficialOutlook v-for="area in data" :key="area.division" :area="area" linked>
         <ProposeEpisode v-if="area.level && isOwn(area.division)" :level="area.level" :division="area.division" />
       </OfficialOutlook>
     </LoadState>
-    <p v-if="modelForecasts.data.value?.total" class="hint">系统以前自动算出的预报，在<RouterLink to="/forecasts">历史模型预报</RouterLink>中查看。</p>
+    <p v-if="modelForecasts.data.value?.total" class="hint">系统此前自动生成的预报，可在<RouterLink to="/forecasts">历史模型预报</RouterLink>中查看。</p>
   </div>
 </template>
 

@@ -75,7 +75,7 @@ const formatAccuracy = (of: Schemas['CompareForecastsAccuracy']) => (of.days ? `
         <section class="card rolls">
           <header>
             <h2>逐日对照</h2>
-            <el-checkbox v-model="onlyHeavy">只看报了或者出现重污染的日子</el-checkbox>
+            <el-checkbox v-model="onlyHeavy">仅看预报或出现重污染的日期</el-checkbox>
             <el-radio-group :model-value="lead" aria-label="时效" @update:model-value="chosenLead = Number($event)">
               <el-radio-button v-for="one in leads" :key="one" :value="one">{{ describeLead(one) }}</el-radio-button>
             </el-radio-group>
@@ -95,7 +95,7 @@ const formatAccuracy = (of: Schemas['CompareForecastsAccuracy']) => (of.days ? `
                   <span v-else class="hint">无预报</span>
                 </td>
               </tr>
-              <tr v-if="!days.length"><td colspan="3" class="words hint">没有这样的日子。</td></tr>
+              <tr v-if="!days.length"><td colspan="3" class="words hint">暂无符合条件的日期。</td></tr>
             </tbody>
           </table>
         </section>

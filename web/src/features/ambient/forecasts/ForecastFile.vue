@@ -59,7 +59,7 @@ function describeDay({ of, curve: { days } }: NonNullable<typeof load.data.value
               </tbody>
             </table>
           </div>
-          <p class="hint note">这是已经停用的统计模型算出的预报，仅供查阅。各因子是预报的日均值（臭氧为日最大8小时均值），括号内是80%区间。</p>
+          <p class="hint note">该预报由已停用的统计模型生成，仅供查阅。各因子为预报的日均值（臭氧为日最大8小时均值），括号内为80%区间。</p>
         </template>
       </DetailPage>
     </template>

@@ -12,7 +12,7 @@ const looks = Object.fromEntries(leads.map((key, at) => [key, { label: `${leadWo
 
 <template>
   <ListPage name="forecasts" path="/api/forecasts" :row-path="row => `/forecasts/${row.id}`" search-for="站点、地区"
-    :shows="['name', 'day', 'first', 'second', 'third', 'reforecast', 'scale']" :looks="looks" :empty="{ title: '没有历史模型预报', detail: '这里只保存已经停用的统计模型算出的预报。' }">
+    :shows="['name', 'day', 'first', 'second', 'third', 'reforecast', 'scale']" :looks="looks" :empty="{ title: '暂无历史模型预报', detail: '此处仅保存已停用的统计模型生成的预报。' }">
     <template #filters="{ filter }">
       <el-select v-model="filter.kind" clearable placeholder="要素" aria-label="要素">
         <el-option value="air" label="空气" /><el-option value="water" label="地表水" />

@@ -29,7 +29,7 @@ const initialValues = (it: Forecast) =>
         {{ shortText(one.at) }}起：{{ gradesText(one) }} {{ indexText(one) }} {{ one.primary.join('、') }} {{ plainText(one.words) }}
       </p>
       <p class="hint part gap-above">
-        <RouterLink :to="`/forecast-comparison?division=${thing.division}`">预报检验</RouterLink>按当时已经录入的内容计算，事后订正或者撤回不改变结果。
+        <RouterLink :to="`/forecast-comparison?division=${thing.division}`">预报检验</RouterLink>按当时已录入的内容计算，事后订正或撤回不改变结果。
       </p>
     </template>
   </WorkflowPage>

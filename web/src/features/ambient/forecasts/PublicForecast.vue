@@ -16,7 +16,7 @@ const load = useLoad(() => get('/api/public/forecast'))
   <LoadState :load="load">
     <template #default="{ data }">
       <WarningBanners :warnings="data.warnings" />
-      <p v-if="data.warnings.length === 0" class="calm">目前没有重污染天气预警。</p>
+      <p v-if="data.warnings.length === 0" class="calm">当前无重污染天气预警。</p>
       <OfficialOutlook v-for="area in data.official" :key="area.division" :area="area" class="calm" />
       <p v-if="data.official.length === 0" class="card calm">今天暂无预报。</p>
     </template>

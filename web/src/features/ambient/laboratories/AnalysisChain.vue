@@ -42,7 +42,7 @@ const verdicts = { true: { word: '合格', tone: 'good' }, false: { word: '不�
       <StateTag v-bind="verdicts[`${control.passed}`]" /> {{ control.name }}：{{ control.working }}
     </p>
     <p class="hint">
-      {{ record.controls.length ? '' : '没有做质控。' }}读数 {{ record.value }}{{ record.detectionLimit === null ? '' : `，检出限 ${record.detectionLimit}` }}。原始记录：
+      {{ record.controls.length ? '' : '未做质控。' }}读数 {{ record.value }}{{ record.detectionLimit === null ? '' : `，检出限 ${record.detectionLimit}` }}。原始记录：
       <FileLinks :ids="record.fileIds" />
     </p>
   </section>

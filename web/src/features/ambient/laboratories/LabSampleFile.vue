@@ -51,7 +51,7 @@ function overridesFor(act: string): FieldOverrides {
       <RouterLink v-if="thing.bottleId" class="beside-heading" :to="`/samples/${thing.bottleId}`">样品瓶的流转</RouterLink>
     </h3>
     <AnalysisChain v-for="place in indexesOf(thing, false)" :key="place" :sample="thing" :place="place" />
-    <p v-if="!indexesOf(thing, false).length" class="hint">暂无结果。每个项目由分析的人自己录入，附上原始记录。</p>
+    <p v-if="!indexesOf(thing, false).length" class="hint">暂无结果。每个项目由分析人员本人录入，并附原始记录。</p>
     <h3 v-if="indexesOf(thing, true).length" class="subheading">更正前的记录</h3>
     <AnalysisChain v-for="place in indexesOf(thing, true)" :key="place" :sample="thing" :place="place" />
   </WorkflowPage>

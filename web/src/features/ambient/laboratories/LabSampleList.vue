@@ -27,7 +27,7 @@ async function openForm(open: Ref<boolean>) {
 
 <template>
   <ListPage name="lab-samples" path="/api/lab-samples" search-for="编号、点位、瓶号、监测站" :row-path="row => `/lab-samples/${row.id}`"
-    :empty="{ title: '尚未接收样品', detail: '点位的样品和执法样品在这里接收；分析、审核、签发由三个人完成，然后出具报告。' }">
+    :empty="{ title: '尚未接收样品', detail: '点位的样品和执法样品在此接收；分析、审核、签发由三人分别完成，然后出具报告。' }">
     <template v-if="session.may('reviewData')" #actions>
       <el-button type="primary" @click="openForm(form.site)">接收点位样品</el-button>
       <el-button @click="openForm(form.bottle)">接收执法样品</el-button>

@@ -42,7 +42,7 @@ async function remove(item: Schemas['ReadLaboratoriesItem']) {
 <template>
   <LoadState :load="load">
     <template #default="{ data: { name, place, area, certificate, version, checks, digest, people, instruments, items } }">
-      <DetailPage :title="name" :subtitle="`${place} · ${certificate ? `资质认定证书 ${certificate}` : '没有登记资质认定证书'}`" :acts="acts" :sections="[
+      <DetailPage :title="name" :subtitle="`${place} · ${certificate ? `资质认定证书 ${certificate}` : '未登记资质认定证书'}`" :acts="acts" :sections="[
         { key: 'checks', title: '能力核查' }, { key: 'items', title: '认定项目', count: items.length },
         { key: 'instruments', title: '仪器', count: instruments.length }, { key: 'people', title: '人员', count: people.length },
       ]" @act="onAction">
@@ -74,7 +74,7 @@ async function remove(item: Schemas['ReadLaboratoriesItem']) {
               <button type="button" class="as-link second" @click="remove(row)">删除</button>
             </TableColumn>
           </el-table>
-          <p v-else class="hint">暂无认定项目：登记之前，这个站不能录入分析结果。</p>
+          <p v-else class="hint">暂无认定项目：登记前，该站不能录入分析结果。</p>
           <p v-if="canManage" class="links"><RouterLink to="/laboratories/import">导入证书附表</RouterLink></p>
         </template>
         <template #section-instruments>
@@ -89,19 +89,19 @@ async function remove(item: Schemas['ReadLaboratoriesItem']) {
               <template v-else>{{ row.certificate ? `${plainText(row.certificate)}，有效期至 ${factText(row.calibratedUntil ?? '未登记')}` : '登记为无需检定' }}</template>
             </TableColumn>
           </el-table>
-          <p v-else class="hint">装备台账里暂无这个机构的仪器。</p>
-          <p class="links"><RouterLink :to="{ path: '/equipment', query: { organisationId: id } }">在装备台账里登记仪器和检定</RouterLink></p>
+          <p v-else class="hint">装备台账中暂无该机构的仪器。</p>
+          <p class="links"><RouterLink :to="{ path: '/equipment', query: { organisationId: id } }">在装备台账中登记仪器和检定</RouterLink></p>
         </template>
         <template #section-people>
           <p v-if="people.length" class="links">
             <RouterLink v-for="person in people" :key="person.id" :to="`/people/${person.id}`">{{ plainText(person.name) }}</RouterLink>
           </p>
-          <p v-else class="hint">这个机构尚未登记在岗人员。</p>
+          <p v-else class="hint">该机构尚未登记在岗人员。</p>
         </template>
       </DetailPage>
       <RequestForm v-model:open="isAmendOpen" :path="`/api/laboratories/${id}/amend`" title="修改监测站" verb="保存" :initial="{ name, area, certificate }"
         :extra-body="{ version }" @done="load.reload()" @stale="load.reload()" />
-      <RequestForm v-model:open="isItemFormOpen" :path="`/api/laboratories/${id}/items`" title="认定项目" verb="保存" next="类别、项目和方法相同的，更新原有的一行。"
+      <RequestForm v-model:open="isItemFormOpen" :path="`/api/laboratories/${id}/items`" title="认定项目" verb="保存" next="类别、项目和方法相同时，更新原记录。"
         :initial="itemValues" @done="load.reload()" />
     </template>
   </LoadState>

@@ -35,7 +35,7 @@ async function openForm() {
     </header>
     <LoadState :load="load">
       <template #default="{ data }">
-        <EmptyState v-if="!data.length" kind="empty" title="尚未登记监测站" detail="由监控工程师把有实验室的机构登记为监测站，再导入它的资质认定项目。" />
+        <EmptyState v-if="!data.length" kind="empty" title="尚未登记监测站" detail="由监控工程师将设有实验室的机构登记为监测站，再导入其资质认定项目。" />
         <section v-for="station in data" :key="station.id" class="card">
           <h2 class="gap-below"><RouterLink :to="`/laboratories/${station.id}`">{{ plainText(station.name) }}</RouterLink></h2>
           <CapabilityBars :checks="station.checks" />

@@ -16,7 +16,7 @@ const months = computed(() => {
       period, days, goodDays, skipped: weekdayOf(first) - 1,
       cells: dates.filter(date => date <= props.year.until).map(date => {
         const air = airByDay.get(date)
-        return { date, air, said: `${dayName(date)} ${air?.grade ? `${air.index} ${air.grade.name} ${air.primary.join('、')}` : air ? '数据不全' : '没有有效数据'}` }
+        return { date, air, said: `${dayName(date)} ${air?.grade ? `${air.index} ${air.grade.name} ${air.primary.join('、')}` : air ? '数据不全' : '暂无有效数据'}` }
       }),
     }
   })

@@ -11,7 +11,7 @@ defineProps<{ place: AirPlace, chosen: boolean, note?: string }>()
   <button class="outlined" type="button" :aria-pressed="chosen">
     <span class="name one-line">{{ plainText(place.name) }}</span>
     <span class="index"><b>{{ figure(place.now?.air.index) }}</b><GradeChip :grade="place.now?.air.grade" :none="airWord(place)" /></span>
-    <small>{{ note ?? (place.now?.air.primary.join('、') || (place.now?.air.grade ? '无首要污染物' : '没有指数')) }}</small>
+    <small>{{ note ?? (place.now?.air.primary.join('、') || (place.now?.air.grade ? '无首要污染物' : '暂无指数')) }}</small>
   </button>
 </template>
 

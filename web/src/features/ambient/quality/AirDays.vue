@@ -64,7 +64,7 @@ const toHourSeries = (found: readonly { until: string, air: Air }[]) =>
         <SeriesChart :series="curve" :bands="earlierBands" :height="250" />
         <p class="hint">
           <span v-for="one in year.versions" :key="one.from">{{ dayName(one.from) }}至{{ dayName(one.to) }}按 {{ one.index }}、{{ one.standard }}。</span>
-          {{ year.versions.length > 1 ? '标准修订前后的指数不能直接比较。' : '' }}臭氧取日最大8小时平均；断开处没有有效数据。
+          {{ year.versions.length > 1 ? '标准修订前后的指数不能直接比较。' : '' }}臭氧取日最大8小时平均；断开处无有效数据。
         </p>
       </div>
       <div>

@@ -9,7 +9,7 @@ import { airWord, figure, hourText, type AirNow, type AirPlace } from './quality
 const props = defineProps<{ place: AirPlace, factors: AirNow['factors'], advice: AirNow['advice'], warned?: boolean }>()
 const air = computed(() => props.place.now?.air)
 const adviceText = computed(() => props.advice.find(one => one.level === air.value?.grade?.level)?.text
-  ?? (air.value ? '有污染物没有数据，这个小时不发布指数。' : '最近几个小时没有收到数据。'))
+  ?? (air.value ? '部分污染物无数据，该小时不发布指数。' : '最近数小时未收到数据。'))
 </script>
 
 <template>
@@ -23,7 +23,7 @@ const adviceText = computed(() => props.advice.find(one => one.level === air.val
           <SparkLine :values="place.trend" :width="110" :height="36" /><small>近 24 小时</small>
         </span>
       </p>
-      <p>{{ warned && (air?.grade?.level ?? 3) <= 2 ? '这个小时空气尚好。预警还没有解除，请按预警的提示做好防护。' : adviceText }}</p>
+      <p>{{ warned && (air?.grade?.level ?? 3) <= 2 ? '当前空气质量尚好。预警尚未解除，请按预警的提示做好防护。' : adviceText }}</p>
     </div>
     <dl>
       <div v-for="one in factors" :key="one.code">

@@ -56,12 +56,12 @@ watch(() => part.value !== 'now' && JSON.stringify(query.value), wanted => { if 
     </header>
     <LoadState v-if="part === 'now'" v-slot="{ data }" :load="nowLoad">
       <AirPresent v-if="data.air.stations.length" v-model="place" :now="data" />
-      <EmptyState v-else kind="empty" title="暂无空气站" detail="在“监测点位”中登记空气站并接入小时数据后，这里显示空气质量指数和首要污染物。" />
+      <EmptyState v-else kind="empty" title="暂无空气站" detail="在“监测点位”中登记空气站并接入小时数据后，在此显示空气质量指数和首要污染物。" />
     </LoadState>
     <LoadState v-else v-slot="{ data }" :load="yearLoad">
       <p v-if="data.basis" class="hint">评价点位：<AirBasis :basis="data.basis" /></p>
       <p v-else class="hint">单个站点按实测值统计，含待核实的小时，不扣除沙尘天气。</p>
-      <EmptyState v-if="!data.days.length" kind="empty" :title="`${data.name}${data.whole.name}没有有效的日均值`" detail="一天结束后，小时数据足够的才有日均值。可以改选年份或者站点。" />
+      <EmptyState v-if="!data.days.length" kind="empty" :title="`${data.name}${data.whole.name}无有效日均值`" detail="每日结束后，小时数据充足时才生成日均值。可改选年份或站点。" />
       <AirDays v-else-if="part === 'days'" :year="data" :where="placeQuery" />
       <AirMonths v-else :year="data" @days="day => choose({ part: 'days', day })" />
     </LoadState>

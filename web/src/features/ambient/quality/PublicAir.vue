@@ -57,7 +57,7 @@ const chosen = computed(() => load.data.value?.counties.find(one => one.division
               </tbody>
             </table>
           </div>
-          <p class="hint">实时数据来自生态环境部门的自动站，尚未审核，不用于考核；区县的数值是其中各站的平均。</p>
+          <p class="hint">实时数据来自生态环境部门的自动站，尚未审核，不用于考核；区县的数值为辖区内各站的平均值。</p>
         </section>
       </template>
     </LoadState>

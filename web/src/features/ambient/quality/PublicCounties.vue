@@ -16,7 +16,7 @@ const counties = computed(() => (load.data.value?.air.counties ?? []).map(place 
 <template>
   <section v-if="counties.length">
     <header>
-      <h2>各县区的空气和水</h2>
+      <h2>各区县空气和水环境质量</h2>
       <span class="hint">{{ load.data.value?.air.area.now ? `空气 ${hourText(load.data.value.air.area.now.until)}，` : '' }}水质取最差的断面</span>
     </header>
     <div>

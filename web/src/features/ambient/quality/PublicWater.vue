@@ -22,7 +22,7 @@ const load = useLoad(async () => (await get('/api/public/quality')).water)
           <RiverStrips :sections="data.sections" :month="data.month" />
         </section>
         <p class="hint">
-          水质按最差的一项指标定类：Ⅰ类、Ⅱ类为优，Ⅲ类为良好，Ⅳ类起是受了污染；超标倍数以Ⅲ类的限值为准。当天的数据尚未审核。类别好不等于可以直接饮用。
+          水质按最差的一项指标定类：Ⅰ类、Ⅱ类为优，Ⅲ类为良好，Ⅳ类起为受污染水体；超标倍数以Ⅲ类的限值为准。当天的数据尚未审核。类别优良不代表可直接饮用。
         </p>
       </template>
     </LoadState>

@@ -29,7 +29,7 @@ function cellsOf(water: WaterVerdict) {
     <div class="quality">
       <header><h2>{{ plainText(data.name) }} · {{ data.periodName }}</h2><RouterLink :to="`/sites/${id}`">点位档案和数据</RouterLink></header>
       <p v-if="data.whole">{{ waterText(data.whole) }}。<span class="hint">{{ data.whole.count }} 天的均值，按 {{ data.whole.standard }} 以最差的一项定类。</span></p>
-      <EmptyState v-if="!rows.length" kind="empty" title="这个月没有可以定类的数据" />
+      <EmptyState v-if="!rows.length" kind="empty" title="该月无可定类的数据" />
       <div v-else class="rolls">
         <table class="figures">
           <thead>

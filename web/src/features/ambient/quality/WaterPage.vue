@@ -46,7 +46,7 @@ function openSection(id?: string) {
   <div class="quality">
     <header><PageTitle /><GradeLegend v-if="nowLoad.data.value" :grades="nowLoad.data.value.grades" /></header>
     <LoadState v-slot="{ data }" :load="nowLoad">
-      <EmptyState v-if="!data.sections.length" kind="empty" title="暂无地表水断面" detail="在“监测点位”中登记断面并接入或者导入数据后，这里沿河显示水质类别。" />
+      <EmptyState v-if="!data.sections.length" kind="empty" title="暂无地表水断面" detail="在“监测点位”中登记断面并接入或导入数据后，此处沿河显示水质类别。" />
       <template v-else>
         <div class="beside">
           <RegionMap :region="data.division" :points="points" :lines="lines" :credits="rivers.data.value?.credits.join('；')" :selected="section || undefined"
@@ -68,7 +68,7 @@ function openSection(id?: string) {
           </header>
           <LoadState v-slot="{ data: found }" :load="months">
             <WaterMonths :year="found" @open="(id, month) => choose({ section: id, period: month })" />
-            <p class="hint">月水质按日均值的平均定类，年水质按已结束各月的平均定类。pH、溶解氧、高锰酸盐指数、氨氮、总磷、总氮优先采用自动监测数据。总氮、粪大肠菌群单独评价。点一格查看每日各因子的类别。</p>
+            <p class="hint">月水质按日均值的平均定类，年水质按已结束各月的平均定类。pH、溶解氧、高锰酸盐指数、氨氮、总磷、总氮优先采用自动监测数据。总氮、粪大肠菌群单独评价。点击单元格查看每日各因子的类别。</p>
           </LoadState>
         </section>
       </template>

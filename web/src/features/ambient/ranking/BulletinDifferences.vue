@@ -16,7 +16,7 @@ const load = useLoad(async () => {
   <LoadState v-slot="{ data }" :load="load" :rows="1">
     <section v-if="data.length">
       <h2>其他部门的数据有 {{ data.length }} 项不一致</h2>
-      <p class="hint gap-around">通报只用生态环境部门的数据。签发前请在<RouterLink to="/data-releases">统一发布</RouterLink>中核对原因；这一部分不公开。</p>
+      <p class="hint gap-around">通报仅采用生态环境部门的数据。签发前请在<RouterLink to="/data-releases">统一发布</RouterLink>中核对原因；该部分不公开。</p>
       <PlaceCard v-for="line in data" :key="line.place.key" :line="line" />
     </section>
   </LoadState>

@@ -19,8 +19,8 @@ const id = String(useRoute().params.id)
     <template #default="{ thing }">
       <BulletinDifferences v-if="['draft', 'submitted'].includes(thing.state)" :division="thing.division" :period="thing.period" :until="thing.figures.until" />
       <p class="hint gap-around">
-        <a v-if="thing.issuedAt" :href="`/public/quality-bulletins?id=${id}`" target="_blank">公众看到的页面</a>
-        {{ thing.state === 'issued' ? '撤回时填写的理由也向社会公开。' : thing.issuedAt ? '' : '签发后，下面的全部内容和工作要求原样向社会公开。' }}
+        <a v-if="thing.issuedAt" :href="`/public/quality-bulletins?id=${id}`" target="_blank">公开页面</a>
+        {{ thing.state === 'issued' ? '撤回时填写的理由也向社会公开。' : thing.issuedAt ? '' : '签发后，以下全部内容和工作要求原样向社会公开。' }}
       </p>
       <RankTables :sheet="thing.figures" />
     </template>

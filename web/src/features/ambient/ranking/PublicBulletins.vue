@@ -33,7 +33,7 @@ const load = useFollowingLoad(async () => {
           <a v-if="bulletin.figures" :href="`/api/public/quality-bulletins/${bulletin.id}/docx`">下载原文</a>
         </p>
         <RankTables v-if="bulletin.figures" :sheet="bulletin.figures" />
-        <p v-else class="card">这份通报已经撤回：{{ plainText(bulletin.withdrawnReason ?? '') }}</p>
+        <p v-else class="card">该通报已撤回：{{ plainText(bulletin.withdrawnReason ?? '') }}</p>
         <section v-if="bulletin.remarks" class="card"><header><h2>工作要求</h2></header><p class="written">{{ plainText(bulletin.remarks) }}</p></section>
       </template>
     </LoadState>

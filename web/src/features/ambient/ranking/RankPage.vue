@@ -42,7 +42,7 @@ const draftBulletin = () => perform(async () => {
   <div class="quality">
     <header>
       <PageTitle />
-      <span v-if="!hasEnded && load.data.value" class="hint">至{{ dayName(load.data.value.until) }}，结束后才能起草通报</span>
+      <span v-if="!hasEnded && load.data.value" class="hint">至{{ dayName(load.data.value.until) }}，结束后方可起草通报</span>
       <el-checkbox v-if="keepDust || load.data.value?.air.some(row => row.basis?.dustDays)" v-model="keepDust">不扣除沙尘天气</el-checkbox>
       <YearPicker v-model="year" />
       <el-select v-model="month" aria-label="月份" class="no-print short">
@@ -63,7 +63,7 @@ const draftBulletin = () => perform(async () => {
     </header>
     <LoadState v-slot="{ data }" :load="load">
       <RankTables v-if="data.whole.days || data.air.some(row => row.days || row.basis?.waitingHours) || data.sections.length" :sheet="data" :year="year" />
-      <EmptyState v-else kind="empty" :title="`${data.periodName}没有可以评价的数据`" detail="排名只用参与评价的空气站和地表水断面。可以改选月份，或者先在“监测点位”中补齐数据。" />
+      <EmptyState v-else kind="empty" :title="`${data.periodName}无可评价的数据`" detail="排名仅采用参与评价的空气站和地表水断面。可改选月份，或先在“监测点位”中补齐数据。" />
     </LoadState>
   </div>
 </template>

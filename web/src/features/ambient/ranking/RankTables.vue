@@ -87,7 +87,7 @@ const barStyle = (value: number | null, all: readonly (number | null)[]) => ({ w
     </div>
     <section class="card">
       <header><h2>预警</h2><RouterLink v-if="year" :to="`/quality-targets?year=${year}`">目标跟踪</RouterLink></header>
-      <p v-if="!sheet.warnings.length" class="hint">没有区县落后于已设定的目标，也没有明显变差的。</p>
+      <p v-if="!sheet.warnings.length" class="hint">无落后于既定目标或明显变差的区县。</p>
       <p v-for="(one, at) in sheet.warnings" :key="at" class="warning"><b>{{ one.name }}</b>{{ plainText(one.text) }}</p>
     </section>
     <div><p v-for="note in sheet.notes" :key="note" class="hint">{{ note }}</p></div>

@@ -47,13 +47,13 @@ async function setClass({ siteId, version }: Targets['water'][number], level?: n
   <div class="quality">
     <header>
       <PageTitle />
-      <span v-if="load.data.value?.until.startsWith(year)" class="hint">数据至{{ dayName(load.data.value.until) }}；竖线是目标</span>
+      <span v-if="load.data.value?.until.startsWith(year)" class="hint">数据至{{ dayName(load.data.value.until) }}；竖线为目标</span>
       <YearPicker v-model="year" coming />
       <el-button class="no-print" @click="perform(() => download('/api/quality-targets/export', query), '已导出')">导出</el-button>
     </header>
     <LoadState v-slot="{ data }" :load="load">
-      <EmptyState v-if="!data.air.length && !data.water.length" kind="empty" title="暂无可以设定目标的点位"
-        detail="登记生态环境部门的空气站和地表水断面后，负责人在这里设定年度目标。" />
+      <EmptyState v-if="!data.air.length && !data.water.length" kind="empty" title="暂无可设定目标的点位"
+        detail="登记生态环境部门的空气站和地表水断面后，负责人在此设定年度目标。" />
       <section v-if="data.air.length" class="card rolls">
         <table class="figures">
           <thead>
@@ -93,7 +93,7 @@ async function setClass({ siteId, version }: Targets['water'][number], level?: n
         </table>
       </section>
       <RequestForm v-if="chosenRow" v-model:open="isFormOpen" path="/api/quality-targets/air" :title="`${chosenRow.name}${data.year}年的目标`" verb="设定目标"
-        next="留空的不设目标"
+        next="留空表示不设目标"
         :initial="{ fineParticles: chosenRow.fineParticles.target, goodDays: chosenRow.goodDays.target }"
         :extra-body="{ area: chosenRow.division, year: data.year, version: chosenRow.version }" @done="load.reload()" @stale="reloadRow" />
     </LoadState>

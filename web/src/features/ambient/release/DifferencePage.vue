@@ -33,12 +33,12 @@ const lines = computed(() => filterLines(resultFilter.value !== 'agreeing'))
     <LoadState :load="load">
       <template #default="{ data }">
         <p class="hint how gap-around">
-          不同部门在同一处的点位，比较这段时间有效值的平均。多近算同一处、允许相差多少，见<RouterLink :to="`/rules/${data.rule.digest}`">{{ data.rule.title }}</RouterLink>。
-          不一致的在<RouterLink to="/data-releases">统一发布</RouterLink>中说明。
+          对不同部门位于同一地点的点位，比较该时段有效值的平均值。同一地点的距离标准和允许差异见<RouterLink :to="`/rules/${data.rule.digest}`">{{ data.rule.title }}</RouterLink>。
+          不一致的项目在<RouterLink to="/data-releases">统一发布</RouterLink>中说明。
         </p>
         <PlaceCard v-for="line in lines" :key="line.place.key" :line="line" />
-        <EmptyState v-if="!data.lines.length" kind="empty" title="这段时间没有可以比对的数据" detail="登记水利、气象、自然资源等部门的点位并导入数据后，邻近的同类点位自动比对。" />
-        <EmptyState v-else-if="!lines.length" kind="empty" :title="resultFilter === 'agreeing' ? '没有一致的项目' : '各部门的数据都在允许差异之内'" />
+        <EmptyState v-if="!data.lines.length" kind="empty" title="该时段无可比对的数据" detail="登记水利、气象、自然资源等部门的点位并导入数据后，邻近的同类点位自动比对。" />
+        <EmptyState v-else-if="!lines.length" kind="empty" :title="resultFilter === 'agreeing' ? '暂无一致的项目' : '各部门的数据均在允许差异范围内'" />
       </template>
     </LoadState>
   </div>

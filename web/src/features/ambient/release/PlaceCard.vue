@@ -20,7 +20,7 @@ const valuesPath = (figure: Schemas['PlaceFiguresFigure']) =>
       <h3>{{ plainText(place.place) }} · {{ place.factor }}</h3>
       <StateTag v-if="!line.differs" word="一致" tone="good" />
       <StateTag v-else-if="line.holds" word="已说明" tone="blue" />
-      <StateTag v-else :word="line.outdated ? '说明后数据有变' : '不一致'" tone="bad" />
+      <StateTag v-else :word="line.outdated ? '说明后数据有变化' : '不一致'" tone="bad" />
       <span class="hint">相差 {{ formatAmount(place.spread) }}，允许 {{ formatAmount(place.allowed) }}</span>
       <span class="act at-end"><slot /></span>
     </header>

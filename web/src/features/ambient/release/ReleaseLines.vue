@@ -43,7 +43,7 @@ async function save(body: FormValues) {
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <h2>部门间差异 <span class="hint">{{ differing.length ? `${differing.length} 项，${pendingCount ? `${pendingCount} 项待说明` : '都已说明'}` : '没有超出允许范围的' }}</span></h2>
+      <h2>部门间差异 <span class="hint">{{ differing.length ? `${differing.length} 项，${pendingCount ? `${pendingCount} 项待说明` : '均已说明'}` : '无超出允许范围的项目' }}</span></h2>
       <PlaceCard v-for="line in differing" :key="line.place.key" :line="line">
         <el-button v-if="release.state === 'drafted' && session.may('writeReports')" size="small" :type="line.holds ? 'default' : 'primary'"
           @click="chosenLine = line">
@@ -54,7 +54,7 @@ async function save(body: FormValues) {
         发布的数据 <span class="hint">有效值的月平均，{{ release.releasedAt ? '以批准时为准' : '批准前随监测数据变动' }}</span>
         <el-button size="small" class="no-print" @click="perform(() => download(`/api/data-releases/${release.id}/lines/export`))">导出</el-button>
       </h2>
-      <el-table :data="rows" size="small" empty-text="这个月没有有效数据">
+      <el-table :data="rows" size="small" empty-text="该月无有效数据">
         <TableColumn :of="rows" label="点位" min-width="150"><template #default="{ row }">{{ plainText(row.place.place) }}</template></TableColumn>
         <TableColumn :of="rows" label="要素" min-width="90"><template #default="{ row }">{{ words.SiteKind[row.place.kind].word }}</template></TableColumn>
         <TableColumn :of="rows" label="因子" min-width="110"><template #default="{ row }">{{ row.place.factor }}</template></TableColumn>

@@ -26,14 +26,14 @@ const save = () => call('PUT', `/api/sites/${props.file.site.id}/logger`, {
 
 <template>
   <ActionDialog v-model="model" v-model:open="open" title="设置数采仪" verb="保存" :save="save" :check="check" wide
-    next="单位对以后收到的报文生效。" @done="emit('done')">
+    next="单位对此后收到的报文生效。" @done="emit('done')">
     <FormField v-slot="{ id }" field="mn" label="设备唯一标识（MN）" :hint="`按 HJ 212 上传小时数据，系统编码 ST=${file.systemType}。清空即取消数采仪。`">
       <el-input :id="id" v-model="model.mn" />
     </FormField>
-    <FormField v-slot="{ id }" field="password" label="访问密码（PW）" :hint="file.site.mn ? '不改的留空。' : undefined">
+    <FormField v-slot="{ id }" field="password" label="访问密码（PW）" :hint="file.site.mn ? '留空表示不修改。' : undefined">
       <el-input :id="id" v-model="model.password" type="password" show-password autocomplete="new-password" />
     </FormField>
-    <el-checkbox v-model="model.labelsEnd">报文的数据时间是小时的结束（标准规定为开始）</el-checkbox>
+    <el-checkbox v-model="model.labelsEnd">报文的数据时间为小时结束时刻（标准规定为开始时刻）</el-checkbox>
     <FormField v-if="file.sending.length" v-slot="{ id }" field="units" label="报文中的单位" required hint="报文不带单位，请按运维人员提供的设置逐项选择。">
       <div :id="id" class="units">
         <label v-for="factor in file.sending" :key="factor.code">

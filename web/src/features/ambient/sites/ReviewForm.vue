@@ -16,7 +16,7 @@ const restores = ref(false)
 watch(open, now => { if (now) restores.value = false })
 const verb = computed(() => (restores.value ? '恢复有效' : '判为无效'))
 const overrides = computed((): FieldOverrides => ({
-  valid: { kind: 'radio', choices: { no: '判为无效', yes: '恢复审核为无效的' }, onChange: ({ valid }) => { restores.value = valid === 'yes' } },
+  valid: { kind: 'radio', choices: { no: '判为无效', yes: '恢复审核为无效的数值' }, onChange: ({ valid }) => { restores.value = valid === 'yes' } },
   codes: { choices: choicesFrom(props.course.factors) },
 }))
 function onDone(answer: unknown) {

@@ -60,13 +60,13 @@ function onRangeDrawn(first: number, last: number) {
     <template v-if="course?.rows.length">
       <el-button @click="perform(() => download(`/api/sites/${id}/values/export`, query))">导出</el-button>
       <el-button v-if="session.may('reviewData')" @click="openReview()">审核数据</el-button>
-      <span v-if="session.may('reviewData')" class="hint">也可以在曲线上拖出要审核的一段。</span>
+      <span v-if="session.may('reviewData')" class="hint">也可在曲线上拖选需审核的时段。</span>
     </template>
   </div>
   <LoadState :load="load">
     <template #default="{ data }">
-      <EmptyState v-if="!factor || !curve" kind="empty" :title="`这段时间没有${words.SitePeriod[data.period].word}`"
-        detail="可以换一段时间或者数据类型再看；数据由接口、文件或者数采仪报送。" />
+      <EmptyState v-if="!factor || !curve" kind="empty" :title="`该时段无${words.SitePeriod[data.period].word}`"
+        detail="可更换时段或数据类型；数据由接口、文件或数采仪报送。" />
       <template v-else>
         <div class="tiles">
           <button v-for="tile in tiles" :key="tile.code" class="outlined" type="button" :aria-pressed="tile.code === factor.code" @click="code = tile.code">
@@ -94,7 +94,7 @@ function onRangeDrawn(first: number, last: number) {
           <TableColumn :of="rows" label="来源" width="130" fixed="right">
             <template #default="{ row }">
               <button type="button" class="as-link" @click="openedRow = row">
-                {{ row.ways.map(way => words.ValueWay[way].word).join('、') }}{{ row.changed ? '（改过）' : '' }}
+                {{ row.ways.map(way => words.ValueWay[way].word).join('、') }}{{ row.changed ? '（已修改）' : '' }}
               </button>
             </template>
           </TableColumn>

@@ -57,7 +57,7 @@ function onAction(key: string) {
             <el-descriptions-item label="监测部门">{{ plainText(site.department) }}</el-descriptions-item>
             <el-descriptions-item label="现行规则" :span="columns">
               <RuleLink v-if="data.rule" :rule="data.rule" />
-              <template v-else>{{ site.kind === 'soil' ? '未登记用地类型，无法选用标准' : '没有环境质量标准，不评价达标与否' }}</template>
+              <template v-else>{{ site.kind === 'soil' ? '未登记用地类型，无法选用标准' : '无环境质量标准，不评价是否达标' }}</template>
               <template v-if="site.zone || site.lake">　按{{ site.zone ? words.SiteZone[site.zone].word : '湖库' }}评价</template>
             </el-descriptions-item>
             <el-descriptions-item label="监测方法">{{ plainText(site.method) || '未登记' }}</el-descriptions-item>

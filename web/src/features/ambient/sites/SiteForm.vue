@@ -29,7 +29,7 @@ const fields = computed(() => {
     path,
     order: ['name', 'code', 'kind', 'division', 'longitude', 'latitude', 'level', 'keeper', 'department', 'method', 'purpose', 'from', 'zone'],
     // The server names this day `from` in its refusals.
-    adds: canSetPurpose && purpose ? [ownField('from', '用途起始日期', 'day', { required: false, hint: '不填为一直如此。' })] : [],
+    adds: canSetPurpose && purpose ? [ownField('from', '用途起始日期', 'day', { required: false, hint: '如不填，表示始终如此。' })] : [],
     overrides: {
       ...props.file ? { code: null, kind: null, division: null } : { kind: { onChange: (filled: FormValues) => { filled.zone = null } } },
       purpose: canSetPurpose ? {} : null,

@@ -16,7 +16,7 @@ const isFormOpen = ref(false)
   <ListPage name="sites" path="/api/sites" search-for="名称、编码、单位、MN" :row-path="row => `/sites/${row.id}`"
     :shows="['name', 'code', 'kind', 'level', 'purpose', 'division', 'department', 'keeper', 'latestAt', 'closed']" :selectable="session.may('manageMonitors')"
     :looks="{ division: { text: row => divisions.nameOf(row.division) ?? row.division } }"
-    :empty="{ title: '暂无监测点位', detail: '登记或者导入点位后，数据可以由接口、文件或者数采仪报送。' }">
+    :empty="{ title: '暂无监测点位', detail: '登记或导入点位后，数据可由接口、文件或数采仪报送。' }">
     <template v-if="session.may('manageMonitors')" #actions>
       <el-button type="primary" @click="isFormOpen = true">登记点位</el-button>
       <el-button @click="router.push('/sites/import?kind=sites')">导入</el-button>

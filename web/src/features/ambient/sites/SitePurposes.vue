@@ -34,12 +34,12 @@ useLive('sites', () => void suspects.reload(), 5000)
       <button v-else-if="session.may('manageMonitors')" type="button" class="as-link" @click="withdrawal = { open: true, entry: one.entry }">撤回</button>
     </p>
     <p v-if="entries.every(one => one.from || one.withdrawn)" class="hint">
-      没有设定的时段推定为“{{ words.SitePurpose[file.presumed].word }}”。只有“城市和区县评价”“仅区县评价”计入排名。
+      未设定的时段推定为“{{ words.SitePurpose[file.presumed].word }}”。只有“城市和区县评价”“仅区县评价”计入排名。
     </p>
     <p v-for="one in suspects.data.value?.items.filter(row => row.hours)" :key="one.id">
       <RouterLink :to="`/site-suspects/${one.id}`">{{ one.hours }} 个小时可疑：{{ words.SuspectCause[one.cause].word }}</RouterLink>
     </p>
-    <RequestForm v-model:open="withdrawal.open" :path="`/api/sites/${file.site.id}/withdraw-purpose`" title="撤回这条评价用途" verb="撤回"
+    <RequestForm v-model:open="withdrawal.open" :path="`/api/sites/${file.site.id}/withdraw-purpose`" title="撤回该评价用途" verb="撤回"
       next="按其余的设定重算排名。" :extra-body="{ version: file.version, entry: withdrawal.entry }" @done="emit('done')" @stale="emit('done')" />
   </div>
 </template>

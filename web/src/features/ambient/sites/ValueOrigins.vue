@@ -48,7 +48,7 @@ async function inspect(id: string) { packet.value = await perform(() => get(`/ap
             </div>
           </dl>
         </section>
-        <el-button v-if="session.may('reviewData')" @click="emit('review', at)">审核这个时段</el-button>
+        <el-button v-if="session.may('reviewData')" @click="emit('review', at)">审核该时段</el-button>
         <template v-if="packet"><PacketAnatomy v-for="(report, index) in packet.reports" :key="index" :report="report" :text="packet.text" /></template>
       </template>
     </LoadState>

@@ -37,7 +37,7 @@ function setColumnUse(at: number, use: Schemas['TrackUse']) {
   columns.value = now.map(one => ({ at: one.at, use: one.at === at ? use : one.use === use && use !== 'factor' ? 'unread' : one.use }))
 }
 
-const check = () => ({ fileIds: preview.loading.value ? ['文件还在读取，请核对轨迹后再登记。'] : undefined, ...validateFields(fields, model.value) })
+const check = () => ({ fileIds: preview.loading.value ? ['文件正在读取，请核对轨迹后再登记。'] : undefined, ...validateFields(fields, model.value) })
 let createdId = ''
 async function save() {
   createdId = (await call('POST', '/api/surveys', { ...model.value, fileIds: [fileId.value!], columns: columns.value })).id

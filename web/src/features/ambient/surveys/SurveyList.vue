@@ -11,7 +11,7 @@ const isFormOpen = ref(false)
 
 <template>
   <ListPage name="surveys" path="/api/surveys" search-for="名称、因子、设备" :row-path="row => `/surveys/${row.id}`"
-    :empty="{ title: '暂无走航', detail: '上传走航车、无人机或者走航船保存的数据文件，系统画出轨迹，找出高值区和它上风向的来源。' }">
+    :empty="{ title: '暂无走航', detail: '上传走航车、无人机或走航船保存的数据文件，系统绘制轨迹，识别高值区及其上风向的来源。' }">
     <template #actions>
       <template v-if="session.may('checkOrders')">
         <el-button type="primary" @click="isFormOpen = true">登记走航</el-button>

@@ -25,10 +25,10 @@ const ends = computed((): MapPoint[] => [track.value?.line[0], track.value?.line
 <template>
   <section class="read" aria-label="读到的内容" :aria-busy="load.loading.value">
     <p v-if="fault" class="fault box-refused" role="alert">{{ plainText(fault) }}</p>
-    <p v-else-if="!view" class="waiting hint">{{ load.loading.value ? '正在读取……' : '上传数据文件后，这里显示轨迹和各列读作什么，核对后再登记。' }}</p>
+    <p v-else-if="!view" class="waiting hint">{{ load.loading.value ? '正在读取……' : '上传数据文件后，在此显示轨迹和各列的识别结果，核对后再登记。' }}</p>
     <template v-if="view && track">
       <p><b>{{ numberText(track.metres / 1000, 1) }} 公里，{{ numberText(track.points) }} 个点</b>，{{ stretchText(track.fromAt, track.untilAt) }}</p>
-      <RegionMap :region="view.region" :lines="lines" :points="ends" :base="bases.data.value?.[0]" fit-drawn label="将要登记的轨迹" class="map" />
+      <RegionMap :region="view.region" :lines="lines" :points="ends" :base="bases.data.value?.[0]" fit-drawn label="待登记的轨迹" class="map" />
       <p v-for="note in track.notes" :key="note" class="note">{{ plainText(note) }}</p>
     </template>
     <div v-if="view" class="columns">
@@ -36,7 +36,7 @@ const ends = computed((): MapPoint[] => [track.value?.line[0], track.value?.line
         <b>{{ plainText(one.unit ? `${one.name}（${one.unit}）` : one.name) }}</b>
         <el-select :model-value="one.use" size="small" :aria-label="`“${plainText(one.name)}”读作`"
           @update:model-value="(use: Schemas['TrackUse']) => emit('choose', one.at, use)" :options="optionsOf(words.TrackUse)" />
-        <span class="hint">{{ plainText(one.samples.join('、')) || '空着' }}</span>
+        <span class="hint">{{ plainText(one.samples.join('、')) || '空' }}</span>
       </div>
     </div>
   </section>

@@ -62,7 +62,7 @@ async function createFinding(spot: number, enterpriseId: string) {
         <SeriesChart :series="series" :limits="[{ label: '高值线', value: Number(data.threshold.toPrecision(3)) }]" :height="180" />
         <p v-for="note in data.notes" :key="note" class="hint">{{ plainText(note) }}</p>
         <h2>高值区</h2>
-        <p v-if="!data.spots.length" class="hint">沿途没有连成片的高值；背景为 {{ valueText(data.background) }} {{ plainText(data.factor.unit) }}。</p>
+        <p v-if="!data.spots.length" class="hint">沿途无连片的高值；背景为 {{ valueText(data.background) }} {{ plainText(data.factor.unit) }}。</p>
         <div v-for="{ found, beyond, findings } in data.spots" :key="found.number" class="spot" :class="{ chosen: found === chosenSpot }">
           <p>
             <button type="button" class="as-link" :aria-pressed="found === chosenSpot"
@@ -71,7 +71,7 @@ async function createFinding(spot: number, enterpriseId: string) {
             {{ plainText(data.factor.unit) }}{{ found.aboveRange ? '（超出量程），平均至少' : '，平均' }} {{ valueText(found.mean) }}，背景 {{ valueText(found.background) }}
             <span class="hint">{{ fullText(found.at).slice(11) }} · {{ found.points }} 个点</span>
           </p>
-          <p class="hint">{{ found.way }}：{{ found.sources.length ? '' : '辖区里没有登记的来源。' }}{{ beyond ? '辖区以外还有来源，请报上级协调。' : '' }}</p>
+          <p class="hint">{{ found.way }}：{{ found.sources.length ? '' : '辖区内无已登记的来源。' }}{{ beyond ? '辖区以外还有来源，请报上级协调。' : '' }}</p>
           <p v-for="source in found.sources" :key="source.enterpriseId" class="source in-row to-ends">
             <span><RouterLink :to="`/sources/${source.enterpriseId}`">{{ plainText(source.name) }}</RouterLink> {{ source.where }}</span>
             <RouterLink v-if="findings[source.enterpriseId]" :to="`/offsite-findings/${findings[source.enterpriseId]}`">打开已登记的发现</RouterLink>

@@ -52,6 +52,6 @@ const chart = computed(() => {
     <el-radio-button v-for="one in file.factors" :key="one.code" :value="one.code">{{ one.name }}</el-radio-button>
   </el-radio-group>
   <LoadState :load="load"><SeriesChart v-bind="chart" :height="280" /></LoadState>
-  <p v-if="hours.length" class="hint">蓝色是待核实的小时。改选日期，可以放大曲线，只核实其中几天。</p>
-  <p v-if="startMillis > startOf(from)" class="hint">曲线只画最后 {{ MOST_DAYS }} 天；更早的请在下面改选日期。</p>
+  <p v-if="hours.length" class="hint">蓝色为待核实的小时。改选日期，可放大曲线，仅核实部分日期。</p>
+  <p v-if="startMillis > startOf(from)" class="hint">曲线仅显示最后 {{ MOST_DAYS }} 天；更早的数据请在下方改选日期。</p>
 </template>

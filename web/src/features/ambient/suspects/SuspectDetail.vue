@@ -38,14 +38,14 @@ async function onDecided() {
       </header>
       <p v-if="matter.hours">
         {{ daysText(matter) }}，{{ matter.factors }}共有 <b>{{ matter.hours }}</b> 个小时可疑。{{
-          matter.state === 'waiting' ? `核实之前不计入${matter.county}的排名和考核。` : '这个站点不参与评价，不核实也不影响排名。' }}
+          matter.state === 'waiting' ? `核实前不计入${matter.county}的排名和考核。` : '该站点不参与评价，不核实也不影响排名。' }}
       </p>
       <p class="hint">{{ data.rule }}</p>
       <SuspectChart :key="matter.id" :file="data" :from="selection.from ?? matter.firstDay" :to="selection.to ?? matter.lastDay" />
-      <p v-if="matter.hours && (data.blocked || !session.may('reviewData'))" class="hint">{{ data.blocked ?? '请有数据审核权限的同事核实。' }}</p>
+      <p v-if="matter.hours && (data.blocked || !session.may('reviewData'))" class="hint">{{ data.blocked ?? '请有数据审核权限的人员核实。' }}</p>
       <div v-else-if="matter.hours" class="tools no-print">
         <DayRange v-model:from="selection.from" v-model:to="selection.to" />
-        <el-select v-if="data.factors.length > 1" v-model="selection.codes" multiple collapse-tags clearable placeholder="全部可疑因子" aria-label="要核实的因子"
+        <el-select v-if="data.factors.length > 1" v-model="selection.codes" multiple collapse-tags clearable placeholder="全部可疑因子" aria-label="待核实的因子"
           :options="data.factors" :props="{ value: 'code', label: 'name' }" />
         <el-button type="primary" @click="decideForm = { open: true, valid: true }">确认有效</el-button>
         <el-button @click="decideForm = { open: true, valid: false }">判为无效</el-button>
@@ -62,7 +62,7 @@ async function onDecided() {
     <RequestForm v-model:open="decideForm.open" :path="`/api/site-suspects/${matter.id}/decide`" :title="`${plainText(matter.name)}的可疑数据`"
       :verb="verbOf(decideForm.valid)" :next="effectOf(decideForm.valid)" :extra-body="{ ...selection, valid: decideForm.valid, seenAt: data.seenAt }"
       @done="onDecided" />
-    <RequestForm v-model:open="undoForm.open" :path="`/api/site-suspects/${matter.id}/undo`" title="撤销核实" verb="撤销核实" next="这些小时回到待核实。"
+    <RequestForm v-model:open="undoForm.open" :path="`/api/site-suspects/${matter.id}/undo`" title="撤销核实" verb="撤销核实" next="这些小时恢复为待核实。"
       :extra-body="{ decisionId: undoForm.decisionId }" @done="load.reload()" />
   </LoadState>
 </template>

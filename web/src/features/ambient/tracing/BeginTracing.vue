@@ -46,7 +46,7 @@ async function save() {
   <ActionDialog v-model="model" v-model:open="open" title="发起溯源" verb="溯源" wide :save="save" :check="check" @done="emit('done', createdId)">
     <div class="pair">
       <FormField v-slot="{ id }" field="siteId" label="站点" required>
-        <el-select :id="id" v-model="model.siteId" filterable placeholder="请选择" no-data-text="辖区内暂无空气站或者河流断面">
+        <el-select :id="id" v-model="model.siteId" filterable placeholder="请选择" no-data-text="辖区内暂无空气站或河流断面">
           <el-option v-for="one in sites.data.value" :key="one.id" :value="one.id" :label="`${one.name}（${words.SiteKind[one.kind].word}）`" />
         </el-select>
       </FormField>
@@ -55,15 +55,15 @@ async function save() {
       </FormField>
     </div>
     <div v-if="factor && curve.data.value?.length">
-      <p class="hint">在曲线上按住拖动，选出升高的那一段；更早的时段请在下面填写。</p>
+      <p class="hint">在曲线上按住拖动，选择浓度升高的时段；更早的时段请在下方填写。</p>
       <SeriesChart :series="series" :bands="chosenBands" :height="198" selectable @select="onRangeDrawn" />
     </div>
-    <p v-else-if="factor && !curve.loading.value" class="hint">这个因子最近没有小时值；更早的时段可以在下面填写。</p>
+    <p v-else-if="factor && !curve.loading.value" class="hint">该因子最近无小时值；更早的时段可在下方填写。</p>
     <div class="pair">
       <FormField v-slot="{ id }" field="from" label="开始" required><MomentPicker :id="id" v-model="model.from" /></FormField>
       <FormField v-slot="{ id }" field="until" label="结束" required><MomentPicker :id="id" v-model="model.until" /></FormField>
     </div>
-    <FormField v-if="site?.kind === 'water'" v-slot="{ id }" field="speed" label="流速（米/秒）" hint="不知道可以不填">
+    <FormField v-if="site?.kind === 'water'" v-slot="{ id }" field="speed" label="流速（米/秒）" hint="如不清楚，可不填">
       <el-input-number :id="id" v-model="model.speed" :controls="false" />
     </FormField>
   </ActionDialog>

@@ -35,7 +35,7 @@ const sides = computed(() => [
           <span>{{ plainText(reason.words) }}</span>
           <b v-if="reason.points" :class="{ against: side.against }">{{ reason.points > 0 ? '+' : '' }}{{ reason.points }}</b>
         </p>
-        <p v-if="!side.reasons.length" class="reason hint">{{ side.against ? '数据中没有发现；是否违法仍要现场核实' : '没有' }}</p>
+        <p v-if="!side.reasons.length" class="reason hint">{{ side.against ? '数据中未发现；是否违法仍须现场核实' : '没有' }}</p>
       </template>
     </div>
     <div v-if="chosen || $slots.default" class="foot">

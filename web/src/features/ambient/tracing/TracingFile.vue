@@ -69,13 +69,13 @@ async function respond(enterpriseId: string) {
             <WindHours v-if="report.wind.length" :hours="report.wind" />
           </section>
           <section class="card">
-            <h2>曲线对照<small v-if="chosenSuspect">{{ plainText(chosenSuspect.name) }}{{ chosenSuspect.outfall ? '' : '没有可以对照的排放数据' }}</small></h2>
+            <h2>曲线对照<small v-if="chosenSuspect">{{ plainText(chosenSuspect.name) }}{{ chosenSuspect.outfall ? '' : '暂无可对照的排放数据' }}</small></h2>
             <TracingCurves :tracing="thing" :report="report" :suspect="chosenSuspect" />
           </section>
         </div>
         <div class="column">
           <section class="card stack">
-            <h2>嫌疑源<small>得分只排出核查的先后，不是违法的证据</small></h2>
+            <h2>嫌疑源<small>得分仅用于确定核查顺序，不作为违法证据</small></h2>
             <ol v-if="report.suspects.length" class="stack">
               <SuspectCard v-for="(one, at) in report.suspects" :key="one.enterpriseId" :suspect="one" :rank="at + 1" :chosen="one === chosenSuspect"
                 @choose="pickedId = one.enterpriseId">
@@ -89,7 +89,7 @@ async function respond(enterpriseId: string) {
               </SuspectCard>
             </ol>
             <p v-else class="hint">
-              来向上{{ report.kilometres }}公里内，没有辖区里登记的污染源。请留意{{ report.medium === 'air' ? '道路、工地和露天焚烧' : '面源、支流和未登记的排口' }}。
+              来向上{{ report.kilometres }}公里内，无辖区内已登记的污染源。请留意{{ report.medium === 'air' ? '道路、工地和露天焚烧' : '面源、支流和未登记的排口' }}。
             </p>
             <p v-if="beyond" class="beyond">辖区以外还有嫌疑源，请报上级协调。</p>
             <template v-if="report.cleared.length">
@@ -105,7 +105,7 @@ async function respond(enterpriseId: string) {
             <p v-for="one in report.complaints" :key="one.id">
               <RouterLink :to="`/complaints/${one.id}`">{{ one.number }}</RouterLink> {{ one.kind }} · {{ shortText(one.at) }}
             </p>
-            <p v-if="!report.complaints.length" class="hint">截至{{ shortText(thing.tracedAt) }}，站点和嫌疑源附近没有同期的举报。</p>
+            <p v-if="!report.complaints.length" class="hint">截至{{ shortText(thing.tracedAt) }}，站点和嫌疑源附近无同期举报。</p>
           </section>
           <section class="card stack"><h2>办理记录</h2><HistoryList :entries="historyOf(steps)" /></section>
         </div>

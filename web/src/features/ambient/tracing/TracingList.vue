@@ -11,7 +11,7 @@ const isFormOpen = ref(false)
 
 <template>
   <ListPage name="tracings" path="/api/tracings" search-for="站点、因子、企业" :row-path="row => `/tracings/${row.id}`"
-    :empty="{ title: '暂无溯源', detail: '空气站或者河流断面明显升高时，系统按风向、河流和排放数据排出嫌疑源；也可以自己选站点和时段发起。' }">
+    :empty="{ title: '暂无溯源', detail: '空气站或河流断面明显升高时，系统按风向、河流和排放数据排出嫌疑源；也可自行选择站点和时段发起。' }">
     <template #actions>
       <template v-if="session.may('checkOrders')">
         <el-button type="primary" @click="isFormOpen = true">发起溯源</el-button>

@@ -29,7 +29,7 @@ useLive('case-volumes', () => void load.reload())
       <a :href="`/api/archive-transfers/${id}/sheet`" download>下载清单</a>
       <a v-if="session.may('closeCases')" :href="`/api/archive-transfers/${id}/packages`" download>下载清单和全部档案包</a>
     </p>
-    <p class="hint">接收单位退回其中一卷的，点它的档号，再点“登记退回”。</p>
+    <p class="hint">如接收单位退回其中一卷，请点击其档号，再点击“登记退回”。</p>
     <LoadState :load="load">
       <template #default="{ data: lines }">
         <ol>
@@ -38,7 +38,7 @@ useLive('case-volumes', () => void load.reload())
             <p class="hint">
               第{{ line.edition }}版 · {{ words.ArchiveTerm[line.term].word }} · {{ line.pieces }} 件 · {{ line.pages }} 页 · {{ sizeText(line.size) }}
             </p>
-            <p class="hint digest">摘要 {{ line.sha256 }}</p>
+            <p class="hint digest">校验值 {{ line.sha256 }}</p>
             <p v-if="line.returnedFor" class="fault">已退回：{{ plainText(line.returnedFor) }}</p>
           </li>
         </ol>

@@ -25,14 +25,14 @@ useLive(['case-volumes', 'cases'], () => void load.reload())
           <RouterLink class="beside-heading at-end" :to="volume ? `/case-volumes/${volume.id}` : '/case-volumes'">生成档案包和移交 ›</RouterLink>
         </h2>
         <p v-if="!volume || volume.state === 'waiting'" class="hint">
-          款项了结、起诉期限届满后可以归档。建议的保管期限是{{ words.ArchiveTerm[proposedTerm].word }}，归档时可以另选。
+          款项了结、起诉期限届满后可归档。建议的保管期限是{{ words.ArchiveTerm[proposedTerm].word }}，归档时可另选。
         </p>
         <div v-else-if="volume.state === 'packing'" role="status">
-          <p>{{ volume.progress ? '正在制作档案包' : '正在排队' }}，可以关闭页面。</p>
+          <p>{{ volume.progress ? '正在制作档案包' : '正在排队' }}，可关闭页面。</p>
           <el-progress :percentage="volume.progress" aria-label="制作进度" />
         </div>
         <el-alert v-else-if="volume.obstacle" :title="plainText(volume.obstacle)" type="warning" :closable="false" show-icon />
-        <el-alert v-else-if="outdated" title="档案包制成以后案件有了变化，需要重新制作。状态在几分钟内更新。" type="warning" :closable="false" show-icon />
+        <el-alert v-else-if="outdated" title="档案包生成后案件发生变化，需重新制作。状态在几分钟内更新。" type="warning" :closable="false" show-icon />
         <p v-else-if="!editions.length" class="hint">暂无档案包。</p>
         <article v-for="(one, at) in brief ? editions.slice(0, 1) : editions" :key="one.ordinal">
           <header>
@@ -49,7 +49,7 @@ useLive(['case-volumes', 'cases'], () => void load.reload())
             <template v-else-if="sent.receivedOn">{{ plainText(sent.receiver ?? '') }}于 {{ dayText(sent.receivedOn) }} 签收</template>
             <template v-else>等待签收</template>
           </p>
-          <p v-if="!brief" class="hint digest">摘要（SHA-256）{{ one.sha256 }}</p>
+          <p v-if="!brief" class="hint digest">校验值（SHA-256）{{ one.sha256 }}</p>
           <details v-if="!brief" :open="at === 0">
             <summary>检测报告</summary>
             <ul>

@@ -20,10 +20,10 @@ const form = ref({ document: '', area: divisions.home?.division ?? null, from: n
 const sentCodes = ref<string[]>([])
 
 const check = (model: typeof form.value) => ({
-  document: model.document.trim().length < 4 ? ['请写明文件的名称、文号和条款。'] : undefined,
+  document: model.document.trim().length < 4 ? ['请填写文件的名称、文号和条款。'] : undefined,
   area: model.area ? undefined : ['请选择适用区域。'],
   from: model.from ? undefined : ['请填写施行日期。'],
-  codes: model.codes.length ? undefined : ['请勾选这份文件交给生态环境部门的案由。'],
+  codes: model.codes.length ? undefined : ['请勾选该文件交给生态环境部门的案由。'],
 })
 
 // Each cause is unticked once sent, so that a retry continues with the rest.
@@ -41,7 +41,7 @@ async function save() {
 </script>
 
 <template>
-  <ActionDialog v-model="form" v-model:open="open" title="登记职责分工" verb="送确认" next="另一名法制审核人员或者局领导在待办里勾选，一次确认" wide :check="check" :save="save">
+  <ActionDialog v-model="form" v-model:open="open" title="登记职责分工" verb="送确认" next="另一名法制审核人员或局领导在待办中勾选，一次确认" wide :check="check" :save="save">
     <FormField v-slot="{ id }" field="document" label="分工的文件" hint="名称、文号和条款，如《某市大气污染防治职责分工》（某政发〔2026〕5号）第三条" required>
       <el-input :id="id" v-model="form.document" maxlength="300" />
     </FormField>

@@ -23,13 +23,13 @@ const dateProps = { 'type': 'date', 'value-format': 'YYYY-MM-DD', 'value-on-clea
         <el-input v-model="one.document" maxlength="300" placeholder="名称、文号和条款，如《某市大气污染防治职责分工》（某政发〔2026〕5号）第三条" aria-label="分工的文件" />
         <DivisionSelect v-model="one.area" above aria-label="适用区域" />
         <el-date-picker v-model="one.from" v-bind="dateProps" placeholder="施行日期" aria-label="施行日期" />
-        <el-date-picker v-model="one.until" v-bind="dateProps" placeholder="最后一日，可不填" aria-label="最后一日" />
+        <el-date-picker v-model="one.until" v-bind="dateProps" placeholder="最后一日（选填）" aria-label="最后一日" />
         <button type="button" class="as-link" @click="list.splice(at, 1)">删除</button>
       </div>
       <p v-else>{{ plainText(one.document) }} <span class="hint">{{ factText(one.from ?? '') }} 至 {{ factText(one.until ?? '今') }}</span></p>
     </template>
     <p class="hint">
-      {{ list.length ? '告知书和决定书引用这份文件。' : '条文把处罚权交给当地指定的部门。没有登记把它交给生态环境部门的文件，就不能按这些条款处罚；有的，请点“修改”后登记。' }}
+      {{ list.length ? '告知书和决定书引用该文件。' : '条文将处罚权授予当地指定的部门。未登记明确由生态环境部门行使该处罚权的文件时，不能按这些条款处罚；如有该文件，请点击“修改”后登记。' }}
     </p>
   </section>
 </template>

@@ -15,9 +15,9 @@ const successor = computed(() => basis.value.successor?.split('/')[0])
 const facts = computed(() => {
   const one = basis.value
   return [
-    ['法规种类', props.regimes[one.regime]], ['适用区域', props.area], ['适用于哪些日期的行为', `${one.from ?? '不限'} 至 ${one.until ?? '今'}`], ['情形', one.itemName],
+    ['法规种类', props.regimes[one.regime]], ['适用区域', props.area], ['适用的行为日期', `${one.from ?? '不限'} 至 ${one.until ?? '今'}`], ['情形', one.itemName],
     ['案件名称', `某公司${one.tiers[props.tier]?.title ?? one.title ?? ''}案`], ['责令的内容', one.orders ?? '责令改正'], ['处罚机关', one.authority],
-    ['涉嫌犯罪', one.crime ? '这类行为可能构成犯罪' : null], ['此后', one.successor === 'none' ? '不再处罚' : null], ['说明', one.note],
+    ['涉嫌犯罪', one.crime ? '此类行为可能构成犯罪' : null], ['此后', one.successor === 'none' ? '不再处罚' : null], ['说明', one.note],
   ].filter((fact): fact is [string, string] => Boolean(fact[1]))
 })
 
@@ -38,9 +38,9 @@ const dateProps = { 'type': 'date', 'value-format': 'YYYY-MM-DD', 'value-on-clea
       <el-date-picker :id="id" v-model="basis.from" v-bind="dateProps" />
     </FormField>
     <FormField v-slot="{ id }" field="until" label="最后一日">
-      <el-date-picker :id="id" v-model="basis.until" v-bind="dateProps" placeholder="废止或者修改时填" />
+      <el-date-picker :id="id" v-model="basis.until" v-bind="dateProps" placeholder="废止或修改时填写" />
     </FormField>
-    <FormField v-if="basis.until" v-slot="{ id }" field="successor" label="此后按哪个案由处罚">
+    <FormField v-if="basis.until" v-slot="{ id }" field="successor" label="此后适用的案由">
       <el-select :id="id" v-model="basis.successor" filterable remote :remote-method="searchCauses" clearable :value-on-clear="null" placeholder="本案由的新依据">
         <el-option value="none" label="不再处罚" />
         <el-option v-if="basis.successor && successor !== 'none'" :value="basis.successor" :label="`案由 ${successor}`" />
@@ -48,13 +48,13 @@ const dateProps = { 'type': 'date', 'value-format': 'YYYY-MM-DD', 'value-on-clea
       </el-select>
     </FormField>
     <FormField v-slot="{ id }" field="title" label="案件名称用语" required>
-      <el-input :id="id" v-model="basis.title" maxlength="40" placeholder="“某公司……案”中间的话" />
+      <el-input :id="id" v-model="basis.title" maxlength="40" placeholder="“某公司……案”中的案由表述" />
     </FormField>
     <FormField v-if="tier > 0 && basis.tiers[tier]" v-slot="{ id }" field="tierTitle" label="本档另用的案件名称">
-      <el-input :id="id" v-model="basis.tiers[tier]!.title" maxlength="40" placeholder="相同的不填" />
+      <el-input :id="id" v-model="basis.tiers[tier]!.title" maxlength="40" placeholder="相同时无需填写" />
     </FormField>
     <FormField v-slot="{ id }" field="itemName" label="情形">
-      <el-input :id="id" v-model="basis.itemName" maxlength="100" placeholder="同种法规有几条依据时填" />
+      <el-input :id="id" v-model="basis.itemName" maxlength="100" placeholder="同种法规有多条依据时填写" />
     </FormField>
     <FormField v-slot="{ id }" field="orders" label="责令的内容"><el-input :id="id" v-model="basis.orders" maxlength="300" placeholder="责令改正" /></FormField>
     <FormField v-slot="{ id }" field="dailyFine" label="按日连续处罚">
@@ -63,11 +63,11 @@ const dateProps = { 'type': 'date', 'value-format': 'YYYY-MM-DD', 'value-on-clea
       </el-select>
     </FormField>
     <FormField v-slot="{ id }" field="authority" label="处罚机关">
-      <el-input :id="id" v-model="basis.authority" maxlength="300" placeholder="与其他部门分工的写明" />
+      <el-input :id="id" v-model="basis.authority" maxlength="300" placeholder="与其他部门有分工时填写" />
     </FormField>
     <FormField v-slot="{ id }" field="note" label="说明" class="whole"><el-input :id="id" v-model="basis.note" maxlength="300" /></FormField>
     <div class="whole">
-      <el-checkbox v-model="basis.crime">这类行为可能构成犯罪</el-checkbox>
+      <el-checkbox v-model="basis.crime">此类行为可能构成犯罪</el-checkbox>
       <el-checkbox v-model="basis.higherLevel">市、县生态环境部门无权处罚</el-checkbox>
     </div>
     <div v-for="(ground, at) in basis.detention" :key="at" class="whole ground">

@@ -22,13 +22,13 @@ const props = defineProps<{
 const emit = defineEmits<{ done: [key: string] }>()
 
 const reasonPrompts: Record<string, { label: string, hint: string }> = {
-  submit: { label: '增改理由', hint: '例如：省条例已施行；第三款的一档漏了。' },
-  confirm: { label: '核对意见', hint: '写明对照的是哪一份原文。确认后立即可以选用；在办案件不自动改，承办人会收到提醒。' },
-  sendBack: { label: '修改意见', hint: '再送来时，只须看退回后改动的地方。' },
-  withdraw: { label: '理由', hint: '在用的版本不变。' },
+  submit: { label: '增改理由', hint: '例如：省条例已施行；第三款遗漏一档。' },
+  confirm: { label: '核对意见', hint: '请填写所对照的原文。确认后立即可选用；在办案件不自动变更，承办人会收到提醒。' },
+  sendBack: { label: '修改意见', hint: '再次提交时，只需核对退回后的改动。' },
+  withdraw: { label: '理由', hint: '现行版本不变。' },
 }
 const acts = computed(() => actionButtons(props.next, {
-  submit: { primary: true, refused: props.reading.faults.length ? `还有 ${props.reading.faults.length} 处要补全或者改正。` : undefined },
+  submit: { primary: true, refused: props.reading.faults.length ? `还有 ${props.reading.faults.length} 处需补全或改正。` : undefined },
   confirm: { primary: true }, withdraw: { danger: true },
 }))
 const mismatches = computed(() => [...new Set(props.reading.checks.filter(one => one.result === 'differs').map(one => one.says))])
@@ -63,7 +63,7 @@ function send() {
   <ActionButtons :acts="acts" @act="onAction" />
   <ActionDialog v-model="form" v-model:open="open" :title="word" :verb="word" :save="send" @done="emit('done', form.key)">
     <template v-if="form.key !== 'withdraw'">
-      <el-alert v-if="unloadedCites.length" type="warning" :closable="false" title="这些条款的原文没有导入，系统没有核对，请对照正式文本"
+      <el-alert v-if="unloadedCites.length" type="warning" :closable="false" title="这些条款的原文未导入，系统未核对，请对照正式文本"
         :description="plainText(unloadedCites.slice(0, 6).join('；')) + (unloadedCites.length > 6 ? '等' : '')" />
       <el-alert v-for="says in mismatches" :key="says" type="error" :closable="false" :title="plainText(says)" />
     </template>
@@ -73,7 +73,7 @@ function send() {
     <FormField v-if="form.key === 'confirm' && mismatches.length" v-slot="{ id }" field="despiteText" label="与导入的原文不一致">
       <el-checkbox :id="id" v-model="form.despiteText">我已对照正式文本，草案无误</el-checkbox>
     </FormField>
-    <template #beside><div class="changes" tabindex="0"><ChangeTable :changes="reading.changes" before="在用的" after="草案" /></div></template>
+    <template #beside><div class="changes" tabindex="0"><ChangeTable :changes="reading.changes" before="现行版本" after="草案" /></div></template>
   </ActionDialog>
 </template>
 

@@ -19,9 +19,9 @@ async function createDraft() {
 
 <template>
   <section class="card from-case">
-    <h1>把自填依据加入案由库</h1>
-    <p class="gap-around">承办人在<RouterLink :to="`/cases/${caseId}`">这个案件</RouterLink>里自己填写了处罚依据。入库以后，同样的案件可以直接选用；这个案件仍按自填的依据办理。</p>
-    <p class="gap-around">案由库里已有同一行为的案由的，请<RouterLink to="/causes">找到它</RouterLink>，加一条依据。没有的，以承办人填写的条款和幅度为底稿新增：</p>
+    <h1>将自填依据加入案由库</h1>
+    <p class="gap-around">承办人在<RouterLink :to="`/cases/${caseId}`">该案件</RouterLink>中自行填写了处罚依据。入库后，同类案件可直接选用；该案件仍按自填依据办理。</p>
+    <p class="gap-around">如案由库中已有同一行为的案由，请<RouterLink to="/causes">找到该案由</RouterLink>，添加一条依据；如无，则以承办人填写的条款和幅度为底稿新增：</p>
     <el-button type="primary" @click="createDraft">据此新增案由</el-button>
   </section>
 </template>

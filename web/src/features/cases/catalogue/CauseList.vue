@@ -36,7 +36,7 @@ async function createDraft() {
     </template>
     <template #above>
       <p v-if="missedSearches.data.value?.items.length" class="hint gap-below">
-        有人搜过却没有找到案由：{{ plainText(missedSearches.data.value.items.slice(0, 8).map(one => one.words).join('、')) }}。打开它所指的案由，在“常用名称”里加入。
+        以下关键词未搜索到案由：{{ plainText(missedSearches.data.value.items.slice(0, 8).map(one => one.words).join('、')) }}。请打开对应案由，将其加入“常用名称”。
       </p>
     </template>
   </ListPage>

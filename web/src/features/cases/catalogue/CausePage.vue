@@ -44,10 +44,10 @@ watch([tier, entry], () => {
 
 const verdict = computed(() => {
   const results = reading.value?.checks.map(one => one.result) ?? []
-  if (results.includes('differs')) return { word: '有与原文不一致的地方', tone: 'bad' } as const
+  if (results.includes('differs')) return { word: '存在与原文不一致之处', tone: 'bad' } as const
   return results.length && !results.includes('notLoaded')
-    ? { word: '每个条款和金额都与原文一致', tone: 'good' } as const
-    : { word: '有的原文没有导入，未核对', tone: 'near' } as const
+    ? { word: '各条款和金额均与原文一致', tone: 'good' } as const
+    : { word: '部分原文未导入，未核对', tone: 'near' } as const
 })
 
 async function createDraft(from: number | null = null) {
@@ -74,7 +74,7 @@ async function removeTier() {
 }
 
 async function removeBasis() {
-  if (await confirmAction('只有填错的依据才删除。法规废止或者修改的，请填写最后一日，以前的行为还要用它。', '删除')) entry.value?.bases.splice(chosen.value.basis, 1)
+  if (await confirmAction('仅在填写有误时删除依据。如法规已废止或修改，请填写最后适用日，此前的行为仍适用该依据。', '删除')) entry.value?.bases.splice(chosen.value.basis, 1)
 }
 
 async function applySelection(kind: Use, selected: string, cited: string) {
@@ -91,8 +91,8 @@ async function applySelection(kind: Use, selected: string, cited: string) {
   const ownCitation = tierCitation && !tierCitation.startsWith(cited) ? cited : null
   if (kind === 'further') for (const one of parsedSelection.further) one.article = ownCitation
   if (!fill(targetTier, kind, parsedSelection as Whole<typeof parsedSelection>)) {
-    const what = kind === 'further' ? '写着没收、吊销、责令停业等的文字' : '一个罚款幅度，例如“处二万元以上十万元以下的罚款”'
-    showProblem(new Problem(422, 'selection-unread', `请只选中${what}；读不出的请直接填写`))
+    const what = kind === 'further' ? '含有没收、吊销、责令停业等的文字' : '一个罚款幅度，例如“处二万元以上十万元以下的罚款”'
+    showProblem(new Problem(422, 'selection-unread', `请只选中${what}；如无法识别，请直接填写`))
     return
   }
   if (!targetBasis.penalty) targetBasis.penalty = cited
@@ -126,47 +126,47 @@ async function onActionDone(key: string) {
               {{ plainText(entry.name || '新案由') }}
               <StateTag v-if="shown" :word="`本局第 ${shown.number} 版 · ${words.CauseDraftState[shown.state].word}`"
                 :tone="words.CauseDraftState[shown.state].tone" />
-              <StateTag v-else-if="data.shown === 0" word="随附版本" />
+              <StateTag v-else-if="data.shown === 0" word="内置版本" />
             </h1>
             <p class="hint" role="status">
-              {{ code }} · {{ data.choices.elements[entry.element] }} · {{ data.enacting ? '已确认，正在启用' : `在用的：${data.edition}` }}
+              {{ code }} · {{ data.choices.elements[entry.element] }} · {{ data.enacting ? '已确认，正在启用' : `现行版本：${data.edition}` }}
               <template v-if="editing"> · {{ unsaved ? '尚未保存' : `草稿 ${shortText(saved.at)} 已存` }}</template>
               <template v-else-if="entry.hint"> · {{ plainText(entry.hint) }}</template>
               <button v-if="reading.faults.length" type="button" class="as-link lacks" @click="faults?.scrollIntoView({ block: 'center' })">
-                还有 {{ reading.faults.length }} 处要补全 ›
+                还有 {{ reading.faults.length }} 处待补全 ›
               </button>
             </p>
           </div>
           <el-select v-if="data.versions.length" :model-value="data.shown ?? -1" class="versions no-print" aria-label="选择版本"
             @update:model-value="(number: number) => show(number < 0 ? undefined : number)">
             <el-option v-if="data.shown === null || !draft" :value="-1" label="在用的版本" />
-            <el-option v-if="data.shipped" :value="0" label="随附版本" />
+            <el-option v-if="data.shipped" :value="0" label="内置版本" />
             <el-option v-for="one in data.versions" :key="one.id" :value="one.number" :label="`本局第 ${one.number} 版${one === draft ? '草案' : ''}`" />
           </el-select>
           <TrialDecision :code="code" :number="data.shown" :place="chosen" :save="save" />
           <CauseActs v-if="draft && shown === draft" :draft="draft" :next="data.next" :reading="reading" :settled="saveForAction" @done="onActionDone" />
           <template v-else-if="data.keeps && !draft && !data.enacting">
             <el-button v-if="data.shown === null" type="primary" @click="createDraft()">修改</el-button>
-            <el-button v-else @click="createDraft(data.shown)">起草恢复到这一版</el-button>
+            <el-button v-else @click="createDraft(data.shown)">起草恢复到该版本</el-button>
           </template>
           <p v-if="data.refused" class="hint whole">{{ data.refused }}</p>
           <p v-if="problem" class="whole fault" role="alert">
-            没有保存：{{ problem.detail || problem.title }}
-            <button v-if="problem.status === 409 || problem.status === 422" type="button" class="as-link" @click="show()">放弃刚才的改动，重新载入</button>
-            <button v-else type="button" class="as-link" @click="save()">再试一次</button>
+            未保存：{{ problem.detail || problem.title }}
+            <button v-if="problem.status === 409 || problem.status === 422" type="button" class="as-link" @click="show()">放弃本次改动，重新载入</button>
+            <button v-else type="button" class="as-link" @click="save()">重试</button>
           </p>
         </header>
         <div class="body">
           <StatutePane v-if="basis" :basis="basis" :chosen="chosen" :reading="reading" :editing="editing" @use="applySelection" />
           <div class="parts in-column">
             <section v-if="data.released.length" class="card near">
-              <h2>程序更新更正了随附版本，本局的版本没有跟着变</h2>
-              <p class="hint">请对照下面的更正：恢复到随附版本，或者修改本局的版本；认为不必改的，原样送确认一次，这条提示就消失。</p>
-              <ChangeTable :changes="data.released" before="原来的随附版本" after="现在的随附版本" />
+              <h2>系统更新已更正内置版本，本局版本未同步变更</h2>
+              <p class="hint">请对照以下更正内容，恢复到内置版本或修改本局版本；如认为无需修改，原样送确认后不再提示。</p>
+              <ChangeTable :changes="data.released" before="原内置版本" after="现内置版本" />
             </section>
             <section v-if="shown && !editing" class="card">
-              <h2>本版修改内容 <span class="hint">{{ plainText(`${shown.draftedByName}：${shown.reason || '还在起草'}`) }}</span></h2>
-              <ChangeTable :changes="reading.changes" before="原来" after="这一版" />
+              <h2>本版修改内容 <span class="hint">{{ plainText(`${shown.draftedByName}：${shown.reason || '起草中'}`) }}</span></h2>
+              <ChangeTable :changes="reading.changes" before="原来" after="该版本" />
             </section>
             <section v-if="editing" class="card names">
               <FormField v-slot="{ id }" field="name" label="案由名称" required><el-input :id="id" v-model="entry.name" maxlength="60" /></FormField>
@@ -190,19 +190,19 @@ async function onActionDone(key: string) {
             </section>
             <section v-if="basis" class="card">
               <header>
-                <h2>这条依据 <span class="hint">{{ plainText(reading.bases[chosen.basis]?.law ?? '') }}，各档相同</span></h2>
-                <button v-if="editing && entry.bases.length > 1" type="button" class="as-link" @click="removeBasis">删除这条依据</button>
+                <h2>该依据 <span class="hint">{{ plainText(reading.bases[chosen.basis]?.law ?? '') }}，各档相同</span></h2>
+                <button v-if="editing && entry.bases.length > 1" type="button" class="as-link" @click="removeBasis">删除该依据</button>
               </header>
               <BasisForm :model-value="basis" :editing="editing" :regimes="data.choices.regimes" :area="reading.bases[chosen.basis]?.area"
                 :tier="chosen.tier" />
-              <p v-if="reading.bases[chosen.basis]?.before" class="hint">以前处罚同一行为的条款：{{ reading.bases[chosen.basis]?.before }}</p>
+              <p v-if="reading.bases[chosen.basis]?.before" class="hint">此前处罚同一行为的条款：{{ reading.bases[chosen.basis]?.before }}</p>
             </section>
             <section v-if="reading.faults.length" ref="faults" class="card near" aria-label="送确认之前">
-              <h2>送确认之前还要</h2>
+              <h2>送确认前待完成事项</h2>
               <p v-for="(fault, at) in reading.faults" :key="at">
                 {{ plainText(fault.says) }}
                 <button v-if="fault.basis !== null && (fault.basis !== chosen.basis || (fault.tier ?? chosen.tier) !== chosen.tier)" type="button"
-                  class="as-link" @click="chosen = { basis: fault.basis, tier: fault.tier ?? 0 }">去改</button>
+                  class="as-link" @click="chosen = { basis: fault.basis, tier: fault.tier ?? 0 }">去修改</button>
               </p>
             </section>
             <section class="card">
@@ -218,18 +218,18 @@ async function onActionDone(key: string) {
                 </template>
                 <template v-else><strong>{{ plainText(one.name) }}</strong><span>{{ plainText(one.how) }}</span></template>
               </div>
-              <p v-if="!entry.proves.length" class="hint">没有另外的要件。</p>
+              <p v-if="!entry.proves.length" class="hint">无其他要件。</p>
             </section>
             <div class="pair">
               <section class="card">
-                <h2>常用名称 <span class="hint">立案时按这些词找</span></h2>
+                <h2>常用名称 <span class="hint">立案时的检索词</span></h2>
                 <CauseWords v-model="entry" :editing="editing" :keeps="data.keeps" :open="editing || (data.keeps && !draft && data.shown === null)"
                   @add="addWords" />
               </section>
               <section class="card">
-                <h2>两人确认后才启用 <span class="hint">起草人不能确认自己的草案</span></h2>
+                <h2>两人确认后启用 <span class="hint">起草人不能确认自己的草案</span></h2>
                 <HistoryList v-if="data.steps.length" :entries="historyOf(data.steps)" />
-                <p v-else class="hint">本局没有改过。随附版本由清鉴项目按条文整理，未经律师逐条审定，第一次据以处罚之前请对照原文。</p>
+                <p v-else class="hint">本局未作修改。内置版本由清鉴项目按条文整理，未经律师逐条审定，首次据以处罚前请对照原文。</p>
               </section>
             </div>
           </div>

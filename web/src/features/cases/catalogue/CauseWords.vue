@@ -35,15 +35,15 @@ const examplesText = computed({ get: () => entry.value.told.join('\n'), set: tex
     </el-tag>
     <span v-if="!entry.words.length" class="hint">暂无。</span>
   </div>
-  <el-input v-if="open" v-model="typedText" size="small" class="typed" placeholder="加词，几个词用顿号隔开，回车加入" aria-label="加词" @keydown.enter="addTypedWords"
+  <el-input v-if="open" v-model="typedText" size="small" class="typed" placeholder="输入关键词，多个词用顿号分隔，回车添加" aria-label="加词" @keydown.enter="addTypedWords"
     @blur="addTypedWords" />
   <details>
     <summary>典型案情 {{ entry.told.filter(Boolean).length }} 条</summary>
-    <el-input v-if="editing" v-model="examplesText" type="textarea" :autosize="{ minRows: 3 }" placeholder="用平常的话，一行写一种" aria-label="典型案情" />
+    <el-input v-if="editing" v-model="examplesText" type="textarea" :autosize="{ minRows: 3 }" placeholder="使用日常用语，每行一种" aria-label="典型案情" />
     <p v-for="(line, at) in entry.told" v-else :key="at" class="hint">{{ plainText(line) }}</p>
   </details>
   <div v-if="open && suggestions.length" class="missed">
-    <p class="hint">近 {{ missedSearches.data.value?.days }} 天有人搜过，却没有找到案由</p>
+    <p class="hint">近 {{ missedSearches.data.value?.days }} 天未搜索到案由的关键词</p>
     <p v-for="one in suggestions.slice(0, shownCount)" :key="one.words" class="line">
       <span class="grow">{{ plainText(one.words) }} <span class="hint">{{ one.times }} 次</span></span>
       <button type="button" class="as-link" :aria-label="`加入${one.words}`" @click="emit('add', [one.words])">加入</button>

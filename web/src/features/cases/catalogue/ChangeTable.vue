@@ -8,7 +8,7 @@ defineProps<{ changes: readonly Schemas['CauseChange'][], before: string, after:
 </script>
 
 <template>
-  <p v-if="!changes.length" class="hint">没有改动。</p>
+  <p v-if="!changes.length" class="hint">暂无改动。</p>
   <table v-else class="ruled">
     <thead><tr><th>内容</th><th>{{ before }}</th><th>{{ after }}</th></tr></thead>
     <tbody>

@@ -11,5 +11,5 @@ const condition = defineModel<Pick<Further, 'if' | 'when'>>({ required: true })
   <el-select v-model="condition.if" size="small" clearable :value-on-clear="null" placeholder="不是加重情形" :aria-label="`${label}的加重情形`">
     <el-option v-for="(kind, key) in words.Aggravation" :key="key" :value="key" :label="kind.word" />
   </el-select>
-  <el-input v-model="condition.when" size="small" maxlength="300" placeholder="条件的原话，没有不填" :aria-label="`${label}的条件`" />
+  <el-input v-model="condition.when" size="small" maxlength="300" placeholder="条件原文（选填）" :aria-label="`${label}的条件`" />
 </template>

@@ -90,14 +90,14 @@ function applySelection(use: Use) {
     <header>
       <h2>{{ searchResult || !basis.penalty ? '法规原文' : plainText(basisReading?.law ?? '') }}</h2>
       <RouterLink to="/statutes">法规全文 ›</RouterLink>
-      <el-input v-model="query" clearable placeholder="在已导入的法规里找：词语或者条号" aria-label="查找条文" />
+      <el-input v-model="query" clearable placeholder="在已导入的法规中查找词语或条号" aria-label="查找条文" />
     </header>
     <div class="articles" tabindex="0">
       <p v-if="load.problem.value" class="note">{{ load.problem.value.detail || load.problem.value.title }}</p>
       <p v-else-if="searchResult" class="note hint" role="status">
-        {{ load.data.value?.length ? `列出最相符的 ${load.data.value.length} 条。` : '已有的条文里没有找到。没有导入的法规查不到，不等于没有规定。' }}
+        {{ load.data.value?.length ? `列出最相符的 ${load.data.value.length} 条。` : '已收录的条文中未找到。未导入的法规无法检索，不代表没有规定。' }}
       </p>
-      <p v-else-if="!cited.length" class="note hint">填写处罚依据后，这里显示原文；也可以先找到条文，选中文字填入右边。</p>
+      <p v-else-if="!cited.length" class="note hint">填写处罚依据后，在此显示原文；也可先找到条文，选中文字填入右侧。</p>
       <article v-for="article in load.data.value" :key="`${article.law}${article.number}`">
         <h3>
           <span>{{ article.law === basisReading?.law ? '' : `${plainText(article.law)} ` }}{{ article.label }}</span>
@@ -114,10 +114,10 @@ function applySelection(use: Use) {
     </div>
     <footer v-if="editing">
       <template v-if="selected">
-        <p class="hint">把选中的“{{ plainText(selected.words.length > 24 ? `${selected.words.slice(0, 24)}…` : selected.words) }}”用作</p>
+        <p class="hint">将选中的“{{ plainText(selected.words.length > 24 ? `${selected.words.slice(0, 24)}…` : selected.words) }}”用作</p>
         <button v-for="[use, word] in uses" :key="use" type="button" class="as-link" @click="applySelection(use)">{{ word }}</button>
       </template>
-      <p v-else class="hint">选中条文里的文字，可以填成档次、其他处罚或者条款。</p>
+      <p v-else class="hint">选中条文中的文字，可填为档次、其他处罚或条款。</p>
     </footer>
   </section>
 </template>

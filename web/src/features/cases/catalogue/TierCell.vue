@@ -48,7 +48,7 @@ function setFurtherOrder(one: Further | undefined, order: Schemas['Ordered'] | u
     <el-select v-if="row === 'parties'" v-model="tier.parties" size="small" multiple placeholder="不区分" aria-label="当事人" :options="optionsOf(words.PartyForm)" />
     <ConditionEdit v-else-if="row === 'when'" :model-value="tier" label="本档" />
     <el-input v-else-if="row === 'duty' || row === 'penalty'" v-model="citation" type="textarea" autosize resize="none" size="small" maxlength="300"
-      :placeholder="at ? '同第一档的不填' : '法规名称和条、款、项'" :aria-label="row === 'duty' ? '违反的条款' : '处罚依据'" />
+      :placeholder="at ? '与第一档相同时无需填写' : '法规名称和条、款、项'" :aria-label="row === 'duty' ? '违反的条款' : '处罚依据'" />
     <template v-else-if="row === 'fine'">
       <OrderChoice :order="tier.fine?.order" label="罚款" @choose="setFineOrder" />
       <FineEdit v-if="tier.fine" :model-value="tier.fine" label="罚款" />
@@ -58,14 +58,14 @@ function setFurtherOrder(one: Further | undefined, order: Schemas['Ordered'] | u
     <template v-else-if="row === 'persons'">
       <OrderChoice :order="tier.persons?.order" label="对责任人罚款" @choose="setPersonsOrder" />
       <template v-if="tier.persons">
-        <el-input v-model="tier.persons.who" type="textarea" autosize resize="none" size="small" maxlength="300" aria-label="哪些责任人" />
+        <el-input v-model="tier.persons.who" type="textarea" autosize resize="none" size="small" maxlength="300" aria-label="责任人范围" />
         <FineEdit :model-value="tier.persons" label="对责任人罚款" />
         <template v-if="showsDetails || conditionOf(tier.persons) || tier.persons.penalty || tier.persons.further.length">
           <ConditionEdit :model-value="tier.persons" label="对责任人罚款" />
-          <el-input v-model="tier.persons.penalty" size="small" maxlength="300" placeholder="条款，与本档相同的不填" aria-label="对责任人罚款的条款" />
+          <el-input v-model="tier.persons.penalty" size="small" maxlength="300" placeholder="条款，与本档相同时无需填写" aria-label="对责任人罚款的条款" />
           <slot name="persons" :persons="tier.persons" />
         </template>
-        <button v-else type="button" class="as-link" @click="showsDetails = true">另有条件、条款或者其他处罚</button>
+        <button v-else type="button" class="as-link" @click="showsDetails = true">另有条件、条款或其他处罚</button>
       </template>
     </template>
     <template v-for="(one, place) in rowPenalties.length ? rowPenalties : [undefined]" v-else :key="place">
@@ -75,9 +75,9 @@ function setFurtherOrder(one: Further | undefined, order: Schemas['Ordered'] | u
         <el-select v-model="one.by" size="small" clearable :value-on-clear="null" placeholder="由本局决定" :aria-label="`${kindsOf(one)}决定机关`"
           :options="optionsOf(words.ImposedBy)" />
         <el-checkbox v-if="one.by || one.instead" v-model="one.instead" size="small">与本局同一条件的责令择一</el-checkbox>
-        <el-input v-model="one.article" size="small" maxlength="300" placeholder="条款，与本档相同的不填" :aria-label="`${kindsOf(one)}的条款`" />
+        <el-input v-model="one.article" size="small" maxlength="300" placeholder="条款，与本档相同时无需填写" :aria-label="`${kindsOf(one)}的条款`" />
       </template>
-      <button v-else-if="one" type="button" class="as-link" @click="showsDetails = true">另有条件或者须报批</button>
+      <button v-else-if="one" type="button" class="as-link" @click="showsDetails = true">另有条件或须报批</button>
     </template>
   </div>
   <template v-else-if="row === 'parties'">{{ tier.parties.map(form => words.PartyForm[form].word).join('、') || '不区分' }}</template>

@@ -84,7 +84,7 @@ const describeValidity = (from: string | null, until: string | null) => (until ?
           <th scope="row">加其他处罚</th>
           <td v-for="one in columns" :key="`${one.at}-${one.step}`" :class="{ chosen: one.chosen }">
             <template v-if="one.chosen">
-              <el-select v-model="kindsToAdd" size="small" multiple placeholder="几种择一的，一起选" aria-label="加其他处罚" :options="optionsOf(penalties)" />
+              <el-select v-model="kindsToAdd" size="small" multiple placeholder="如为多种择一，请一并选择" aria-label="加其他处罚" :options="optionsOf(penalties)" />
               <el-button v-if="kindsToAdd.length" size="small" @click="addFurther">加上</el-button>
             </template>
           </td>
@@ -108,7 +108,7 @@ const describeValidity = (from: string | null, until: string | null) => (until ?
           </td>
         </tr>
         <tr v-if="columns.some(one => one.read?.compared)">
-          <th scope="row">与旧法的幅度比</th>
+          <th scope="row">与旧法的幅度比较</th>
           <td v-for="one in columns" :key="`${one.at}-${one.step}`" :class="{ chosen: one.chosen }">{{ one.read?.compared ?? '—' }}</td>
         </tr>
         <tr>
@@ -120,7 +120,7 @@ const describeValidity = (from: string | null, until: string | null) => (until ?
           </td>
         </tr>
         <tr v-if="marksChanges">
-          <th scope="row">这一版</th>
+          <th scope="row">该版本</th>
           <td v-for="one in columns" :key="`${one.at}-${one.step}`" :class="{ chosen: one.chosen }">
             <StateTag v-if="one.changes.length" :word="one.changes.some(change => change.fresh) ? '退回后又改' : '有改动'" tone="orange" />
             <span v-else class="hint">未改</span>

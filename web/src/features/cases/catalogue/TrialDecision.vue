@@ -26,7 +26,7 @@ function openDrawer() {
     <p v-if="load.problem.value" class="hint" role="alert">{{ load.problem.value.title }}</p>
     <LoadState v-else :load="load">
       <template #default="{ data }">
-        <p class="hint">当事人、事实和罚款数额是虚构的，不编文号，不保存。</p>
+        <p class="hint">当事人、事实和罚款数额均为虚构，不编文号，不保存。</p>
         <PaperSheet v-bind="data" number="（样张）" />
       </template>
     </LoadState>

@@ -110,10 +110,10 @@ watch(tier, now => emit('tier', now))
         <template v-if="load.data.value?.asked" #suffix>找到 {{ load.data.value.found.length }} 个</template>
       </el-input>
       <p v-if="load.problem.value" class="near" role="alert">
-        {{ load.problem.value.title }} <button type="button" class="as-link" @click="load.reload()">再试一次</button>
+        {{ load.problem.value.title }} <button type="button" class="as-link" @click="load.reload()">重试</button>
       </p>
       <p v-else-if="load.data.value?.found.length === 0" class="hint" role="status">
-        {{ load.data.value.asked ? '没有找到，请换一种说法，或者输入条号。' : '写明案情后，这里列出可能的案由；也可以直接查找。' }}
+        {{ load.data.value.asked ? '未找到，请更换关键词，或输入条号。' : '填写案情后，在此列出可能的案由；也可直接查找。' }}
       </p>
       <p v-if="exceedance && (!picked.code || picked.code === exceedance.decided)" class="hint">{{ exceedance.reason }}</p>
       <div role="radiogroup" aria-label="案由">
@@ -129,7 +129,7 @@ watch(tier, now => emit('tier', now))
           @click="showsAll = true">还有 {{ offers.length - shownOffers.length }} 个</button>
         <label class="offer" :class="{ on: picked.code === TYPED }">
           <input type="radio" :name="name" :checked="picked.code === TYPED" @change="updatePicked({ code: TYPED, row: '', tier: '', offered: false })">
-          <span><b>都不合适，自填依据</b></span>
+          <span><b>均不适用，自填依据</b></span>
         </label>
       </div>
     </div>
@@ -137,7 +137,7 @@ watch(tier, now => emit('tier', now))
       <slot name="typed"><TypedBasisFields :model-value="picked.typed" @update:model-value="updatePicked({ typed: $event })" /></slot>
     </template>
     <div v-else-if="offer" class="article">
-      <el-select v-if="offer.rows.length > 1" :model-value="row?.key" filterable placeholder="请选择是其中哪一种情形" aria-label="具体情形"
+      <el-select v-if="offer.rows.length > 1" :model-value="row?.key" filterable placeholder="请选择具体情形" aria-label="具体情形"
         @update:model-value="updatePicked({ row: $event, tier: '', offered: false })">
         <el-option v-for="one in offer.rows" :key="one.key" :value="one.key" :label="`${one.name}（${shortCite(one.penalty)}）`" />
       </el-select>
@@ -148,14 +148,14 @@ watch(tier, now => emit('tier', now))
       </CitedWords>
     </div>
     <p v-else class="blank" :class="{ near: picked.code && load.data.value }">
-      {{ picked.code && load.data.value ? '原来的案由在行为终了日不适用，请重新选择。' : '选中一个案由，这里显示它的条文。' }}
+      {{ picked.code && load.data.value ? '原来的案由在行为终了日不适用，请重新选择。' : '选中案由后，在此显示相应条文。' }}
     </p>
     <div v-if="withTiers && row" class="whole">
       <TierCards :model-value="picked.tier" :tiers="row.tiers" :barred="whyBarred" @update:model-value="updatePicked({ tier: $event, offered: false })" />
       <p class="beside">
-        <template v-if="tier?.further.length">这一档还有：<b>{{ tier.further.join('；') }}</b>。</template>
+        <template v-if="tier?.further.length">该档另有：<b>{{ tier.further.join('；') }}</b>。</template>
         <template v-if="row.detention && !only">符合{{ shortCite(row.detention) }}的，<b>移送公安机关拘留</b>。</template>
-        <template v-if="!only">{{ tier ? '调查中可以改档。' : '现在定不了档次的可以不选，调查中再选定。' }}</template>
+        <template v-if="!only">{{ tier ? '调查中可改档。' : '如暂时无法确定档次，可在调查中选定。' }}</template>
       </p>
     </div>
   </div>

@@ -33,7 +33,7 @@ const hasMore = computed(() => load.data.value?.articles.some(article => article
         </p>
       </template>
     </div>
-    <button v-if="hasMore" type="button" class="as-link whole" @click="showsWhole = !showsWhole">{{ showsWhole ? '只看所引的款项' : '查看全条' }}</button>
+    <button v-if="hasMore" type="button" class="as-link whole" @click="showsWhole = !showsWhole">{{ showsWhole ? '仅看所引款项' : '查看全条' }}</button>
     <slot />
   </section>
 </template>

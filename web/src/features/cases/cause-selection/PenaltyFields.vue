@@ -17,13 +17,13 @@ const kinds = [
 
 <template>
   <div class="provided">
-    <FormField v-slot="{ id }" :field="`${field}.fineMin`" label="罚款最低额（元）" hint="条文没有下限的不填">
+    <FormField v-slot="{ id }" :field="`${field}.fineMin`" label="罚款最低额（元）" hint="条文无下限时不填">
       <el-input-number :id="id" :model-value="typed.fineMin" :min="0" :controls="false" @update:model-value="updateTyped({ fineMin: $event ?? null })" />
     </FormField>
-    <FormField v-slot="{ id }" :field="`${field}.fineMax`" label="罚款最高额（元）" hint="按倍数、比例的，折算成元">
+    <FormField v-slot="{ id }" :field="`${field}.fineMax`" label="罚款最高额（元）" hint="按倍数、比例计算的金额请折算为元">
       <el-input-number :id="id" :model-value="typed.fineMax" :min="0" :controls="false" @update:model-value="updateTyped({ fineMax: $event ?? null })" />
     </FormField>
-    <FormField v-for="(word, key) in { shall: '应当并处', may: '可以并处' }" :key="key" v-slot="{ id }" :field="`${field}.${key}`" :label="word">
+    <FormField v-for="(word, key) in { shall: '应当并处', may: '可并处' }" :key="key" v-slot="{ id }" :field="`${field}.${key}`" :label="word">
       <el-select :id="id" :model-value="typed[key]" multiple placeholder="没有" @update:model-value="updateTyped({ [key]: $event })">
         <el-option v-for="kind in kinds" :key="kind" :value="kind" :label="kind" />
       </el-select>

@@ -26,7 +26,7 @@ const confirmedBy = computed(() => (props.file.case.legalReview?.confirmsTypedBa
       </dl>
       <CitedWords :penalty="law.chosen.penaltyLaw" :duty="law.chosen.violatedLaw" :day="actTo" />
     </div>
-    <p class="hint">案由目录中没有这一条。填写有误的，由承办人在调查阶段“认定违法事实”中更正。</p>
+    <p class="hint">案由目录中无此条。如填写有误，由承办人在调查阶段“认定违法事实”中更正。</p>
   </section>
 </template>
 

@@ -10,7 +10,7 @@ const updateTyped = (part: Partial<BasisTyped>) => { typed.value = { ...typed.va
 
 <template>
   <div class="typed">
-    <p class="whole note caution small-text">只用于本案。不论罚款多少，都须经法制审核确认后才能告知；法制人员会收到把它加入目录的待办。</p>
+    <p class="whole note caution small-text">仅用于本案。不论罚款数额，均须经法制审核确认后方可告知；法制人员将收到将其加入目录的待办。</p>
     <FormField v-slot="{ id }" class="whole" field="typedBasis.name" label="违法行为的名称" required>
       <el-input :id="id" :model-value="typed.name" maxlength="40" placeholder="写入案件名称，例如：在禁养区内从事畜禽养殖" @update:model-value="updateTyped({ name: $event })" />
     </FormField>

@@ -25,7 +25,7 @@ const archived = computed(() => props.file.case.closing?.archived)
         :disabled-date="(cell: Date) => dayOfCell(cell) > today()" />
     </h2>
     <AccountParts v-if="load.data.value" :account="load.data.value" :owner-id="file.case.id" @changed="load.reload()" />
-    <p v-if="file.courtBy">不履行的，最迟 <b>{{ file.courtBy }}</b> 申请法院强制执行；此前须先催告。</p>
+    <p v-if="file.courtBy">如不履行，最迟 <b>{{ file.courtBy }}</b> 申请法院强制执行；此前须先催告。</p>
     <CourtLines v-if="file.case.execution" :execution="file.case.execution" />
     <p v-if="archived">
       <b>{{ dayText(archived.on) }} 归档</b>，档号 {{ plainText(archived.number) }}，保管期限{{ words.ArchiveTerm[archived.term].word }}；此后只登记复议、诉讼和对决定的纠正。

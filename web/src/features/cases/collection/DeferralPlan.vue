@@ -44,7 +44,7 @@ const preview = computed(() => `/api/previews/${props.at.startsWith('/api/cases/
 </script>
 
 <template>
-  <ActionDialog v-model="model" v-model:open="open" title="同意延期（分期）缴纳" verb="同意" next="制作通知书；每期各有期限，逾期的各自计算加处罚款。" :save="save" :check="check"
+  <ActionDialog v-model="model" v-model:open="open" title="同意延期（分期）缴纳" verb="同意" next="制作通知书；各期分别设定期限，逾期分别计算加处罚款。" :save="save" :check="check"
     wide @done="emit('done')">
     <TickList v-model="model.items" :path="`${at}/approve-deferral`" />
     <div class="shape">
@@ -58,7 +58,7 @@ const preview = computed(() => `/api/previews/${props.at.startsWith('/api/cases/
         <el-input-number :id="id" v-model="planTerms.months" :min="1" :max="12" :precision="0" :value-on-clear="1" />
       </FormField>
     </div>
-    <FormField field="instalments" label="各期安排" hint="可以逐期修改；最后一日是节假日的顺延。">
+    <FormField field="instalments" label="各期安排" hint="可逐期修改；最后一日为节假日时顺延。">
       <div class="steps">
         <p v-for="(step, nth) in model.instalments" :key="nth">
           <span>第 {{ nth + 1 }} 期</span>

@@ -19,7 +19,7 @@ const tabs: StateTab[] = [
     :shows="['number', 'party', 'imposed', 'lateFee', 'paid', 'overdue', 'notYetDue', 'dueOn', 'imposedOn', 'writtenOff', 'cancelled', 'toRefund']"
     :looks="{ outstanding: { label: '待缴合计（元）' } }"
     :row-path="row => (row.onTheSpot ? `/spot-penalties/${row.id}` : `/cases/${row.id}`)"
-    :empty="{ title: '暂无罚没款', detail: '有罚款或者没收的决定送达后，自动记入台账。', from: '/cases' }">
+    :empty="{ title: '暂无罚没款', detail: '有罚款或没收的决定送达后，自动记入台账。', from: '/cases' }">
     <template #filters="{ filter }">
       <el-date-picker v-model="filter.on" class="until" value-format="YYYY-MM-DD" placeholder="截至今天" aria-label="截止日期"
         :disabled-date="(cell: Date) => dayOfCell(cell) > today()" />

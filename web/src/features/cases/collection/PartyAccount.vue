@@ -17,7 +17,7 @@ watch(() => props.version, () => void load.reload())
     <AccountParts :account="load.data.value" />
     <p v-if="load.data.value.mayDefer">
       <RequestButton :path="`/api/my/cases/${id}/apply-for-deferral`" word="申请延期（分期）缴纳" verb="提交申请" secondary :extra-body="{ version }"
-        next="批准以前，缴纳期限不变。" @done="emit('done')" @stale="emit('done')" />
+        next="批准前，缴纳期限不变。" @done="emit('done')" @stale="emit('done')" />
     </p>
     <p v-if="load.data.value.mayObject">
       <RequestButton :path="`/api/my/cases/${id}/object-to-demand`" word="对催告陈述申辩" verb="提交" secondary :extra-body="{ version }" :overrides="{ on: null }"

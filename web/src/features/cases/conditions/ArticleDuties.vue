@@ -29,7 +29,7 @@ const listPlainSteps = ({ steps }: Article['duties'][number]) => steps.filter(st
         </div>
         <div class="opinion hint">核对意见</div>
       </div>
-      <p v-for="why in article.notBinding" :key="why" class="hint">{{ article.duties.length ? '其余内容' : '本条' }}对办案没有要求：{{ why }}</p>
+      <p v-for="why in article.notBinding" :key="why" class="hint">{{ article.duties.length ? '其余内容' : '本条' }}对办案无要求：{{ why }}</p>
     </div>
   </article>
 </template>

@@ -17,7 +17,7 @@ const print = () => window.print()
         <el-radio-button value="steps">按步骤</el-radio-button>
         <el-radio-button value="articles">按条文</el-radio-button>
       </el-radio-group>
-      <el-input v-model="query" class="no-print" clearable placeholder="步骤、词语或者条款，如：处罚法第44条" aria-label="查找条件" />
+      <el-input v-model="query" class="no-print" clearable placeholder="步骤、词语或条款，如：处罚法第44条" aria-label="查找条件" />
       <el-button class="no-print" @click="print">打印</el-button>
     </header>
     <ConditionsByStep v-if="view === 'steps'" :query />

@@ -16,7 +16,7 @@ defineEmits<{ read: [article: string] }>()
           <button v-if="/第.+条/.test(one.article)" type="button" class="as-link" @click="$emit('read', one.article)">{{ one.article }}</button>
           <span v-else class="hint">{{ one.article || '本系统的要求' }}</span>
         </td>
-        <td :class="{ hint: !one.rechecked }">{{ one.rechecked ? '再次核查' : '只在办理时检查' }}{{ one.defect ? `，评查细则第${one.defect}项` : '' }}</td>
+        <td :class="{ hint: !one.rechecked }">{{ one.rechecked ? '再次核查' : '仅在办理时检查' }}{{ one.defect ? `，评查细则第${one.defect}项` : '' }}</td>
       </tr>
     </tbody>
   </table>

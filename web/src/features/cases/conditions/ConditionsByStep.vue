@@ -20,7 +20,7 @@ const scrollToStage = (stage: string) => document.getElementById(`stage-${stage}
 <template>
   <div class="conditions">
     <header class="card">
-      <p class="hint">下列条件不满足的，任何人都办不了，其他系统通过接口办理也一样。</p>
+      <p class="hint">不满足下列条件时，任何人均无法办理，其他系统通过接口办理同样受限。</p>
       <nav class="line no-print" aria-label="阶段">
         <button v-for="stage in arrangedConditions.stages" :key="stage.key" type="button" class="as-link"
           @click="scrollToStage(stage.key)">{{ stage.title }}</button>
@@ -32,7 +32,7 @@ const scrollToStage = (stage: string) => document.getElementById(`stage-${stage}
           <h2>各步骤共同的条件</h2>
           <ConditionTable :conditions="arrangedConditions.shared" @read="openCitation = $event" />
         </section>
-        <p v-else-if="!arrangedConditions.stages.length" class="card hint" role="status">没有找到。请换一个词，或者只输入条号。</p>
+        <p v-else-if="!arrangedConditions.stages.length" class="card hint" role="status">未找到。请更换关键词，或只输入条号。</p>
         <section v-for="stage in arrangedConditions.stages" :id="`stage-${stage.key}`" :key="stage.key" class="card">
           <h2>{{ stage.title }}</h2>
           <article v-for="(step, at) in stage.steps" :key="at" class="keep gap-above">
@@ -44,7 +44,7 @@ const scrollToStage = (stage: string) => document.getElementById(`stage-${stage}
             </div>
             <ConditionTable v-if="step.conditions.length" :conditions="step.conditions" @read="openCitation = $event" />
             <p v-if="step.hasUnlistedConditions" class="hint">本步骤的其他条件由系统在办理时检查，未在此列出。</p>
-            <p v-else-if="!step.conditions.length" class="hint">没有其他条件。</p>
+            <p v-else-if="!step.conditions.length" class="hint">暂无其他条件。</p>
           </article>
         </section>
       </div>

@@ -29,7 +29,7 @@ const selection = computed(() => [query.trim(), chosenClass.value && words.Statu
       </el-tabs>
       <h2>《{{ statute.title }}》逐条核对表</h2>
       <p class="hint">
-        {{ paperDate(statute.inForceFrom) }}起施行的文本。事项的划分和归类由模型编写，没有经过律师审核。<template v-if="selection">只列出：{{ selection }}。</template>
+        {{ paperDate(statute.inForceFrom) }}起施行的文本。事项的划分和归类由模型编写，未经律师审核。<template v-if="selection">只列出：{{ selection }}。</template>
       </p>
       <el-radio-group v-model="chosenClass" class="no-print" aria-label="处理方式">
         <el-radio-button value="">全部 {{ countDuties(listArticles()) }}</el-radio-button>
@@ -44,7 +44,7 @@ const selection = computed(() => [query.trim(), chosenClass.value && words.Statu
       <p class="signature keep"><span>核对人（签名）：</span><span>执业证号：</span><span>日期：</span></p>
       <p class="printed hint">本表于{{ paperDate(today()) }}打印，共 {{ countDuties(listArticles(chosenClass || undefined)) }} 项要求。</p>
     </section>
-    <p v-else class="card hint" role="status">没有找到。请换一个词，或者只输入条号。</p>
+    <p v-else class="card hint" role="status">未找到。请更换关键词，或只输入条号。</p>
   </LoadState>
 </template>
 

@@ -9,7 +9,7 @@ export type DutyClass = Article['duties'][number]['class']
 export const classMeanings: Record<DutyClass, string> = {
   refused: '违反该要求时无法办理',
   possible: '系统提供依法办理所需的步骤、文书或页面',
-  checked: '由办理人或审核人判断，系统只提问或提醒',
+  checked: '由办理人或审核人判断，系统仅提问或提醒',
   unknowable: '发生在系统之外',
   absent: '须在系统之外处理',
 }

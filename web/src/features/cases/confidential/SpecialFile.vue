@@ -33,7 +33,7 @@ function buildForm({ members, tasks }: SpecialCase, act: string): Partial<FormOp
   <WorkflowPage :path="`/api/special-cases/${id}`" topic="special-cases" own-papers :title="it => it.name" :subtitle="it => it.partyName"
     :state="it => words.SpecialState[it.state]" :looks="{ finish: { primary: true } }" :form="buildForm"
     :facts="it => [
-      ['保密', it.isSealed ? '保密：专案组以外的人员查不到本案及其线索、任务和笔录，须派发、检查、审查、审批的人员请先加入' : '不保密'], ['成立', shortText(it.begunAt)],
+      ['保密', it.isSealed ? '保密：专案组以外的人员无法查看本案及其线索、任务和笔录，请先将派发、检查、审查、审批人员加入专案组' : '不保密'], ['成立', shortText(it.begunAt)],
       ['专案组', it.members.map(one => `${one.name}（${one.part}）`).join('、')], ['目标和方案', it.aim], ['查办结果', it.result],
     ]">
     <template #default="{ thing, reload }">

@@ -124,9 +124,9 @@ const isOutlier = computed(() => {
   return !!spread && !!amount && (amount < spread.usualFrom || amount > spread.usualTo)
 })
 const check = (now: Model) => ({
-  confirmed: now.confirmed ? undefined : ['请确认罚款数额'], reason: now.reason.trim() ? undefined : ['请写明裁量理由'],
-  deviation: deviates.value && !now.deviation.trim() ? ['请写明为什么不按计算结果'] : undefined,
-  outlierReason: isOutlier.value && !now.outlierReason.trim() ? ['请写明本案与类案有什么不同'] : undefined,
+  confirmed: now.confirmed ? undefined : ['请确认罚款数额'], reason: now.reason.trim() ? undefined : ['请填写裁量理由'],
+  deviation: deviates.value && !now.deviation.trim() ? ['请填写不采用计算结果的原因'] : undefined,
+  outlierReason: isOutlier.value && !now.outlierReason.trim() ? ['请填写本案与类案的区别'] : undefined,
 })
 async function save() {
   const { tableId, confirmed, reason, deviation, outlierReason } = model.value
@@ -149,17 +149,17 @@ async function save() {
             :next="deviates ? '偏离计算结果，须经负责人批准；超出裁量表幅度的须集体讨论。' : usesTable ? '裁量表、各因素的选择和计算过程一并存档。' : '数额和理由一并存档。'">
             <p v-if="thisViolation.law" class="hint">
               依据 {{ thisViolation.law.chosen.penaltyLaw }}{{ thisViolation.law.chosen.tier?.when ? `（${thisViolation.law.chosen.tier.when}）` : '' }}，法定幅度
-              {{ rangeText(thisViolation.law.chosen, thisViolation.law.counted) }}{{ thisViolation.law.chosen.tier?.fine?.order === 'may' ? '；也可以不罚款' : '' }}
+              {{ rangeText(thisViolation.law.chosen, thisViolation.law.counted) }}{{ thisViolation.law.chosen.tier?.fine?.order === 'may' ? '；也可不罚款' : '' }}
             </p>
             <p v-if="other?.ceiling === 0" class="fault">{{ other.said }}</p>
             <p v-else-if="other?.ceiling" class="fault">从旧兼从轻：罚款不得超过{{ other.other?.penaltyLaw }}的最高额 {{ yuan(other.ceiling) }}。</p>
             <FormField v-if="tables.length" v-slot="{ id: field }" field="tableId" label="裁量表"
-              :hint="model.tableId || firstTable(tables) ? undefined : tables[0]?.ofTier ? '这一档有几张表，请选择与本案相符的' : '案卷没有写明是水还是大气，请选择相应的裁量表'">
-              <el-select :id="field" v-model="model.tableId" clearable placeholder="不用裁量表" class="whole" @change="changeTable"
+              :hint="model.tableId || firstTable(tables) ? undefined : tables[0]?.ofTier ? '该档有多张裁量表，请选择与本案相符的一张' : '案卷未注明属于水污染还是大气污染，请选择相应的裁量表'">
+              <el-select :id="field" v-model="model.tableId" clearable placeholder="不使用裁量表" class="whole" @change="changeTable"
                 :options="tables" :props="{ value: 'id', label: 'title' }" />
             </FormField>
             <div v-if="table?.exampleOnly" class="note">
-              {{ table.nationalFactors ? '因素和档次取自国家参考；折算成数额的公式是示例，' : '示例表：数值' }}不属于任何省份，仅供参考。文书只写情节、法定幅度和裁量理由，不写表名和算式。
+              {{ table.nationalFactors ? '因素和档次取自国家参考；折算成数额的公式为示例，' : '示例表：数值' }}不属于任何省份，仅供参考。文书仅载明情节、法定幅度和裁量理由，不写表名和算式。
               <el-checkbox :model-value="usesTable" :disabled="model.adjustment !== 'none'" @change="model.followed = !model.followed">本案参考此表</el-checkbox>
             </div>
             <template v-if="table">
@@ -168,7 +168,7 @@ async function save() {
                   <el-select :id="field" v-model="model.chosen[factor.id]" :clearable="!proposalOf(factor.id)" placeholder="未查明，按最轻档计">
                     <el-option v-for="option in factor.options" :key="option.id" :value="option.id"
                       :label="`${worthOf(option)}：${option.text}`" />
-                    <el-option v-if="factor.mayNotApply" :value="notApplicable" label="不涉及（已查明本案没有这项情节，不计入）" />
+                    <el-option v-if="factor.mayNotApply" :value="notApplicable" label="不涉及（已查明本案无该情节，不计入）" />
                   </el-select>
                   <EvidencePicker v-if="model.chosen[factor.id]" v-model="model.evidence[factor.id]" :file="file" :label="`证明${factor.name}的证据`" />
                 </span>

@@ -34,7 +34,7 @@ const labelOf = (one: Schemas['ItemFit']) =>
 
 const check = (now: Model) => ({
   itemId: now.itemId ? undefined : ['请选定一个事项'],
-  ...Object.fromEntries((item.value?.conditions ?? []).map(one => [one.id, one.met || now.evidence[one.id]?.length ? undefined : ['请选定证明这项条件的证据']])),
+  ...Object.fromEntries((item.value?.conditions ?? []).map(one => [one.id, one.met || now.evidence[one.id]?.length ? undefined : ['请选定证明该条件的证据']])),
 })
 async function save() {
   const { itemId, kind, notes, evidence } = model.value
@@ -64,11 +64,11 @@ async function save() {
               </el-radio-group>
             </FormField>
             <FormField v-for="one in item.conditions" :key="one.id" v-slot="{ id }" :field="one.id" :label="one.text" :required="!one.met"
-              :hint="one.met ? undefined : `通常的证据：${one.proof}。尚未登记的，请先登记证据。`">
+              :hint="one.met ? undefined : `通常的证据：${one.proof}。如尚未登记，请先登记证据。`">
               <div class="proof">
                 <p v-if="one.by" class="small-text"><StateTag word="据案卷材料" tone="good" /> <KnownLine :known="one.by" /></p>
                 <EvidencePicker v-model="model.evidence[one.id]" :file="file" :label="`证明${one.text}的证据`" />
-                <el-input :id="id" v-model="model.notes[one.id]" maxlength="500" placeholder="说明，可以不写" />
+                <el-input :id="id" v-model="model.notes[one.id]" maxlength="500" placeholder="说明（选填）" />
               </div>
             </FormField>
           </template>

@@ -40,7 +40,7 @@ useLive('cases', () => void groundCounts.reload())
         <h2 class="in-row to-ends gap-below">本地裁量表 <RouterLink class="beside-heading" to="/discretion-tables">全部 ›</RouterLink></h2>
         <LoadState :load="ownTables">
           <template #default="{ data }">
-            <p v-if="!data.total" class="hint">尚未导入本省的裁量基准。导入并经法制人员确认以前，案件只能参考下面的随附表。</p>
+            <p v-if="!data.total" class="hint">尚未导入本省的裁量基准。导入并经法制人员确认前，案件仅可参考以下内置表。</p>
             <ul class="unmarked">
               <li v-for="one in data.items" :key="one.id">
                 <RouterLink :to="`/discretion-tables/${one.id}`">{{ plainText(one.title) }}</RouterLink> <StateTag v-bind="words.OwnTableState[one.state]" />
@@ -51,8 +51,8 @@ useLive('cases', () => void groundCounts.reload())
         </LoadState>
       </section>
       <section class="card">
-        <h2 class="in-row to-ends gap-below">随附裁量表</h2>
-        <p class="hint">国家参考因子转引自环执法〔2019〕42号；折算成数额的办法是示例，不是任何省份的裁量基准。</p>
+        <h2 class="in-row to-ends gap-below">内置裁量表</h2>
+        <p class="hint">国家参考因子引自环执法〔2019〕42号的二手资料，待核对原文；折算成数额的办法是示例，不是任何省份的裁量基准。</p>
         <LoadState :load="shippedTables">
           <template #default="{ data }">
             <ul class="unmarked">

@@ -16,13 +16,13 @@ watch(open, now => {
   model.value = { itemId: '', reason: '' }
   void aid.reload()
 }, { immediate: true })
-const check = (now: typeof model.value) => ({ itemId: now.itemId ? undefined : ['请选定一个事项'], reason: now.reason.trim() ? undefined : ['请写明理由'] })
+const check = (now: typeof model.value) => ({ itemId: now.itemId ? undefined : ['请选定一个事项'], reason: now.reason.trim() ? undefined : ['请填写理由'] })
 const save = () =>
   call('POST', `/api/cases/${props.file.case.id}/drop-ground`, { ...model.value, violation: props.violation, version: props.file.case.version })
 </script>
 
 <template>
-  <ActionDialog v-model="model" v-model:open="open" title="撤回清单事项" verb="撤回" next="因它从轻、减轻的，须重新裁量。" :save="save" :check="check" @done="emit('done')">
+  <ActionDialog v-model="model" v-model:open="open" title="撤回清单事项" verb="撤回" next="如已据此从轻、减轻，须重新裁量。" :save="save" :check="check" @done="emit('done')">
     <FormField field="itemId" label="事项" required>
       <el-radio-group v-model="model.itemId" aria-label="事项">
         <el-radio v-for="one in aid.data.value?.grounds" :key="one.id" :value="one.itemId">{{ one.name }}</el-radio>

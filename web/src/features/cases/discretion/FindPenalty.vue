@@ -14,12 +14,12 @@ const causes = useFollowingLoad(() => get('/api/causes', { q: q.value, state: 'h
 <template>
   <section class="card">
     <h2 class="in-row-wide gap-below">
-      怎么罚，依据哪一条
-      <el-input v-model="q" clearable placeholder="输入违法行为或者条款，如：暗管、扬尘、未批先建" aria-label="查违法行为的条款和罚款" />
-      <RouterLink class="beside-heading at-end" :to="{ path: '/causes', query: q ? { q } : {} }">在案由库里看全部 {{ causes.data.value?.total }} 项 ›</RouterLink>
+      处罚标准及依据
+      <el-input v-model="q" clearable placeholder="输入违法行为或条款，如：暗管、扬尘、未批先建" aria-label="查询违法行为的条款和罚款" />
+      <RouterLink class="beside-heading at-end" :to="{ path: '/causes', query: q ? { q } : {} }">在案由库中查看全部 {{ causes.data.value?.total }} 项 ›</RouterLink>
     </h2>
     <LoadState v-slot="{ data }" :load="causes">
-      <el-table :data="data.items" size="small" empty-text="现行的案由里没有找到，请换一个说法。">
+      <el-table :data="data.items" size="small" empty-text="现行的案由中未找到，请更换关键词。">
         <TableColumn v-slot="{ row }" :of="data.items" label="违法行为"><RouterLink :to="`/causes/${row.id}`">{{ plainText(row.name) }}</RouterLink></TableColumn>
         <TableColumn v-slot="{ row }" :of="data.items" label="处罚依据">{{ plainText(row.penalties) }}</TableColumn>
         <TableColumn v-slot="{ row }" :of="data.items" label="罚款">

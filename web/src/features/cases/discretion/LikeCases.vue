@@ -22,7 +22,7 @@ const describeDistance = (like: Schemas['LikeCasesLike'], terms: readonly Schema
     <template #default="{ data }">
       <div class="in-column-close small-text">
         <SpreadChart :found="data" :own="own" />
-        <p class="hint">比较了同一案由的 {{ data.compared }} 件决定：本市最近的 500 件（含导入的历史决定，不含保密案件），另有随附的外地公开决定。只列出您可以查看的。</p>
+        <p class="hint">比较了同一案由的 {{ data.compared }} 件决定：本市最近的 500 件（含导入的历史决定，不含保密案件），另有内置的外地公开决定。仅列出您有权查看的决定。</p>
         <el-table :data="data.cases" size="small" empty-text="暂无同一案由的决定">
           <TableColumn v-slot="{ row }" :of="data.cases" label="决定" width="210">
             <a v-if="row.origin === 'published'" :href="row.path" target="_blank" rel="noopener noreferrer">{{ row.name }}</a>
@@ -38,7 +38,7 @@ const describeDistance = (like: Schemas['LikeCasesLike'], terms: readonly Schema
         <h3 class="gap-above">距离计算方法</h3>
         <p>{{ data.formula }}</p>
         <ul><li v-for="term in data.terms" :key="term.name">{{ term.name }}，权重 {{ term.weight }}：{{ term.how }}</li></ul>
-        <p class="hint">通常范围：最相近的 20 件本市决定中有罚款的（含您不能查看的），取上下四分位数，再向外各加四分位距的 1.5 倍（四分位距至少按中位数的五分之一计）。权重是本系统的设定，只供参考。</p>
+        <p class="hint">通常范围：最相近的 20 件本市决定中有罚款的决定（含您无权查看的决定），取上下四分位数，再向外各加四分位距的 1.5 倍（四分位距至少按中位数的五分之一计）。权重是本系统的设定，仅供参考。</p>
       </div>
     </template>
   </LoadState>

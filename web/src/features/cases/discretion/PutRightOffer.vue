@@ -14,7 +14,7 @@ const sentence = computed(() => `当事人在检查时当场改正（${correctio
 
 <template>
   <p v-if="corrections.length">
-    可以考虑及时改正的情节：{{ plainText(sentence) }}
+    可考虑及时改正的情节：{{ plainText(sentence) }}
     <RouterLink :to="`/inspections/${recordId}#photos`">查看前后照片</RouterLink> <el-button size="small" @click="emit('taken', sentence)">写入理由</el-button>
   </p>
 </template>

@@ -57,9 +57,9 @@ const listedLines = computed(() => lines.value?.filter(line => !fateFilter.value
   <div class="sheets">
     <section class="card in-column">
       <h1>导入本省的裁量表和目录</h1>
-      <p>用 WPS 把省里的 PDF 转成表格，整个导入；也可以从表格或者文档里复制一张表粘贴。裁量表和不予处罚目录名称不同，请分两次导入。</p>
+      <p>用 WPS 将本省发布的 PDF 转为表格后整体导入；也可从表格或文档中复制一张表粘贴。裁量表和不予处罚目录名称不同，请分两次导入。</p>
       <FormPage v-model="model" name="" verb="预览" next="预览不保存任何内容。" :save="() => send(true)" :check="check" @cancel="$router.push('/discretion')">
-        <FormField v-slot="{ id }" field="title" label="名称" required hint="裁量表或者目录的全称，文书引用这个名称和文号。">
+        <FormField v-slot="{ id }" field="title" label="名称" required hint="裁量表或目录的全称，文书引用该名称和文号。">
           <el-input :id="id" v-model="model.title" maxlength="80" />
         </FormField>
         <FormField v-slot="{ id }" field="issuer" label="发布机关" required><el-input :id="id" v-model="model.issuer" maxlength="80" /></FormField>
@@ -69,20 +69,20 @@ const listedLines = computed(() => lines.value?.filter(line => !fateFilter.value
         </FormField>
         <FormField v-slot="{ id }" field="lastDay" label="有效期至"><el-date-picker :id="id" v-model="model.lastDay" value-format="YYYY-MM-DD" /></FormField>
         <FormField v-slot="{ id }" field="fileId" label="表格文件"><FileUpload :id="id" v-model="model.files" :multiple="false" /></FormField>
-        <FormField v-if="!model.files.length" v-slot="{ id }" field="pasted" label="或者粘贴">
+        <FormField v-if="!model.files.length" v-slot="{ id }" field="pasted" label="或粘贴">
           <el-input :id="id" v-model="model.text" type="textarea" :rows="3" placeholder="从“违反条款”一行到“备注”一行" @paste="paste" />
         </FormField>
-        <FormField field="heavierMost" label="调整的上限（%）" hint="文件没有规定的不填；权重表的从重、从轻和各表的减轻超过上限的，须集体讨论。">
+        <FormField field="heavierMost" label="调整的上限（%）" hint="文件未规定时不填；权重表的从重、从轻及各表的减轻幅度超过上限时，须集体讨论。">
           <span class="bounds">
             从重 <el-input-number v-model="model.heavierMost" :min="0" :max="100" :controls="false" aria-label="从重的上限" />
             从轻 <el-input-number v-model="model.lighterMost" :min="0" :max="100" :controls="false" aria-label="从轻的上限" />
             减轻 <el-input-number v-model="model.mitigatedMost" :min="0" :max="100" :controls="false" aria-label="减轻的上限" />
           </span>
         </FormField>
-        <FormField v-slot="{ id }" field="rounding" label="取整" hint="照文件的总则选；表的备注另有规定的按备注。取整不算偏离。">
-          <el-select :id="id" v-model="model.rounding" clearable placeholder="文件没有规定，算到元" :options="optionsOf([...roundings.keys()])" />
+        <FormField v-slot="{ id }" field="rounding" label="取整" hint="请按文件总则选择；表内备注另有规定时以备注为准。取整不视为偏离。">
+          <el-select :id="id" v-model="model.rounding" clearable placeholder="文件未规定，计算到元" :options="optionsOf([...roundings.keys()])" />
         </FormField>
-        <FormField v-slot="{ id }" field="formula" label="等级表的公式" hint="表里是1至5的等级、备注里又没有公式的，照文件的总则填写；其他的表不填。">
+        <FormField v-slot="{ id }" field="formula" label="等级表的公式" hint="如表中为1至5的等级且备注中无公式，请按文件总则填写；其他表无需填写。">
           <el-input :id="id" v-model="model.formula" maxlength="200" placeholder="如：下限+(上限-下限)×(平均(各项)-1)÷4" />
         </FormField>
       </FormPage>
@@ -100,7 +100,7 @@ const listedLines = computed(() => lines.value?.filter(line => !fateFilter.value
         </el-button>
         <el-button v-else @click="$router.push('/discretion-tables?state=drafted')">查看待确认的</el-button>
       </header>
-      <p v-if="isImported" class="hint">另一名法制审核人员或者局领导确认以后才用于案件。读不出的改好以后再导入一次，已经导入的不会重复。</p>
+      <p v-if="isImported" class="hint">经另一名法制审核人员或局领导确认后方可用于案件。无法识别的内容请修改后重新导入，已导入的内容不会重复。</p>
       <ul>
         <li v-for="(line, at) in listedLines" :key="at">
           <p>
@@ -117,17 +117,17 @@ const listedLines = computed(() => lines.value?.filter(line => !fateFilter.value
     <section v-else class="card in-column">
       <h2>支持的格式</h2>
       <dl class="term-list">
-        <dt>每张表</dt><dd>“违反条款”“处罚依据”各一行，下面是以“违法行为”开头的表头。可以各占一个工作表，也可以连着排，合并的单元格不必拆开。条款也可以写在表的标题或者表下的“注”里。</dd>
-        <dt>一行一档的表</dt><dd>“序号”“违法行为”“法律依据”“裁量情节”“裁量标准”各一列，许多违法行为连着排。数额可以用汉字写；一格里另有对个人的罚款的，另成一张表。</dd>
-        <dt>权重表</dt><dd>“裁量要素”“违法程度”“裁量权重”三列和一行“裁量起点”，权重写20%或者1/8；备注里写“罚款金额=裁量百分值总和×100万”。有几个起点的，每个起点成为一张表。</dd>
-        <dt>幅度表</dt><dd>一列或者几列情节，最后是“罚款”，如“2万元以上4万元以下”“3倍以上3.5倍以下”。一般情形取区间的平均值。</dd>
+        <dt>每张表</dt><dd>“违反条款”“处罚依据”各一行，下面是以“违法行为”开头的表头。可各占一个工作表，也可连续排列，合并的单元格不必拆开。条款也可写在表的标题或表下的“注”中。</dd>
+        <dt>一行一档的表</dt><dd>“序号”“违法行为”“法律依据”“裁量情节”“裁量标准”各一列，多项违法行为连续排列。数额可用汉字写；如单元格中另有对个人的罚款，将单独生成一张表。</dd>
+        <dt>权重表</dt><dd>“裁量要素”“违法程度”“裁量权重”三列和一行“裁量起点”，权重写20%或者1/8；备注中写“罚款金额=裁量百分值总和×100万”。如有多个起点，每个起点生成一张表。</dd>
+        <dt>幅度表</dt><dd>一列或几列情节，最后是“罚款”，如“2万元以上4万元以下”“3倍以上3.5倍以下”。一般情形取区间的平均值。</dd>
         <dt>等级表</dt>
         <dd>
-          “裁量因素”“裁量因子”“裁量等级”三列，或者1至5级各一列。公式用“下限”“上限”“第一项”“首要”“平均(其他)”“平均(各项)”“合计(各项)”来写，
+          “裁量因素”“裁量因子”“裁量等级”三列，或1至5级各一列。公式用“下限”“上限”“第一项”“首要”“平均(其他)”“平均(各项)”“合计(各项)”来写，
           如“下限+(上限-下限)×((第一项÷5)^2+平均((其他÷5)^2))×50%”。
         </dd>
         <dt>不予处罚目录</dt><dd>“序号”“违法行为”“违反条款”“不予处罚的情节”各一列，条件以（1）（2）编号。</dd>
-        <dt>对应案由</dt><dd>按引用的条款和罚款幅度对应到案由库的档次，导入以后可以更正。为旧法写的表不会用于法典的案件。</dd>
+        <dt>对应案由</dt><dd>按引用的条款和罚款幅度对应到案由库的档次，导入后可更正。依据旧法制定的表不会用于法典的案件。</dd>
       </dl>
       <p v-if="session.may('dispatchTasks')">用其他公式计算的表，请<RouterLink to="/discretion-tables/import">按模板导入</RouterLink>。</p>
     </section>

@@ -17,7 +17,7 @@ const leftOf = (amount: number) => `${axis.value.at(amount)}%`
 
 <template>
   <figure class="small-text">
-    <figcaption>只改一个因素，罚款会是多少 <span class="hint">实心为现在的档次，空心为其他档次</span></figcaption>
+    <figcaption>单个因素变化对罚款的影响 <span class="hint">实心为当前档次，空心为其他档次</span></figcaption>
     <div v-for="row in rows" :key="row.factorId" class="row">
       <span class="name one-line" :title="row.name">{{ plainText(row.name) }}</span>
       <span class="track">

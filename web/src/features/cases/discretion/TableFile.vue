@@ -53,21 +53,21 @@ const reloadAll = () => Promise.all([page.value?.reload(), sheet.reload()])
       <p v-if="!thing.cited && !thing.isItem" class="below"><el-button @click="downloadWorkbook">下载表格</el-button></p>
     </template>
   </WorkflowPage>
-  <ActionDialog v-model="model" v-model:open="isAmendOpen" title="更正适用范围" verb="更正" wide next="更正以后须由另一人确认才适用。" :save="send" @done="reloadAll">
+  <ActionDialog v-model="model" v-model:open="isAmendOpen" title="更正适用范围" verb="更正" wide next="更正后须由另一人确认方可适用。" :save="send" @done="reloadAll">
     <FormField v-slot="{ id: field }" field="firstDay" label="施行日期" required>
       <el-date-picker :id="field" v-model="model.firstDay" value-format="YYYY-MM-DD" :clearable="false" />
     </FormField>
     <FormField v-slot="{ id: field }" field="lastDay" label="有效期至">
       <el-date-picker :id="field" v-model="model.lastDay" value-format="YYYY-MM-DD" />
     </FormField>
-    <FormField v-slot="{ id: field }" field="tiers" label="案由和档次" hint="只用于勾选的法律依据。只列出法定幅度与表中数额相符的档次。">
-      <el-input :id="field" v-model="searchText" placeholder="查找其他案由：名称、编号或者条款" @keydown.enter.prevent="searchTiers">
+    <FormField v-slot="{ id: field }" field="tiers" label="案由和档次" hint="仅用于勾选的法律依据。仅列出法定幅度与表中数额相符的档次。">
+      <el-input :id="field" v-model="searchText" placeholder="查找其他案由：名称、编号或条款" @keydown.enter.prevent="searchTiers">
         <template #append><el-button @click="searchTiers">查找</el-button></template>
       </el-input>
       <el-checkbox-group v-model="model.tiers" class="tiers">
         <el-checkbox v-for="one in tierOptions" :key="one.key" :value="one.key">{{ plainText(one.said) }}</el-checkbox>
       </el-checkbox-group>
-      <p v-if="!tierOptions.length" class="hint">没有相符的档次。地方性法规的条款请先在<RouterLink to="/causes">案由库</RouterLink>补充。</p>
+      <p v-if="!tierOptions.length" class="hint">暂无相符的档次。地方性法规的条款请先在<RouterLink to="/causes">案由库</RouterLink>补充。</p>
     </FormField>
   </ActionDialog>
 </template>

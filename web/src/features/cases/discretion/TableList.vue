@@ -6,7 +6,7 @@ import { keepsTables } from './tables'
 
 const session = useSession()
 const forms = {
-  amend: [ownField('firstDay', '施行日期', 'day', { hint: '已经确认的，更正以后须由另一人重新确认才继续适用。' }), ownField('lastDay', '有效期至', 'day', { required: false })],
+  amend: [ownField('firstDay', '施行日期', 'day', { hint: '已确认的裁量表更正后，须由另一人重新确认方可继续适用。' }), ownField('lastDay', '有效期至', 'day', { required: false })],
 }
 </script>
 

@@ -39,7 +39,7 @@ function explainAmount() {
     title: '罚款数额', conclusion: `建议 ${found.suggested ? yuan(found.suggested) : '无'}，确认 ${yuan(found.confirmed)}。`,
     rules: found.tableTitle ? [{ name: found.tableTitle }] : [],
     inputs: found.choices.map(one => ({ label: one.factorName, value: one.optionText, note: one.percent || one.grade ? worthOf(one) : undefined })),
-    lines: found.working.map(text => ({ text })), notes: found.exampleOnly ? ['示例裁量表，只作参考，文书不引用。'] : [],
+    lines: found.working.map(text => ({ text })), notes: found.exampleOnly ? ['示例裁量表，仅作参考，文书不引用。'] : [],
   })
 }
 </script>
@@ -70,7 +70,7 @@ function explainAmount() {
       <details v-if="assessment.choices.length">
         <summary>各因素的证据</summary>
         <p v-for="one in assessment.choices" :key="one.factorId + one.optionId">
-          {{ plainText(`${one.factorName}：${[one.source, evidenceOf(one.evidenceIds)].filter(Boolean).join('；') || '没有注明证据'}`) }}
+          {{ plainText(`${one.factorName}：${[one.source, evidenceOf(one.evidenceIds)].filter(Boolean).join('；') || '未注明证据'}`) }}
         </p>
       </details>
     </template>

@@ -6,6 +6,6 @@ export default [
   { path: '/discretion-tables/import', component: () => import('./TableImport.vue'), meta: { title: '导入裁量表', permission: 'dispatchTasks' } },
   { path: '/discretion-tables/sheets', component: () => import('./SheetImport.vue'), meta: { title: '导入本省的裁量表和目录', permission: 'readCases' } },
   { path: '/discretion-tables/:id', component: () => import('./TableFile.vue'), meta: { title: '裁量表', permission: 'readCases' } },
-  { path: '/shipped-discretion-tables/:id', component: () => import('./ShippedTable.vue'), meta: { title: '随附裁量表', permission: 'readCases' } },
+  { path: '/shipped-discretion-tables/:id', component: () => import('./ShippedTable.vue'), meta: { title: '内置裁量表', permission: 'readCases' } },
   { path: '/case-grounds', component: () => import('./GroundList.vue'), meta: { title: '适用清单的决定', permission: 'readCases' } },
 ] satisfies FeatureRoutes

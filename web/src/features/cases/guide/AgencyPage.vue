@@ -59,13 +59,13 @@ watch([() => route.query.field, page], async ([field]) => {
 <template>
   <LoadState :load="load">
     <template #default="{ data: { agencies, bureau, agency, proposals, place, sample } }">
-      <EmptyState v-if="!agency && !editable" kind="empty" title="尚未登记本机关" detail="请安全管理员在这一页登记。" />
+      <EmptyState v-if="!agency && !editable" kind="empty" title="尚未登记本机关" detail="请安全管理员在本页登记。" />
       <HomeChoice v-else-if="place" :setting="place" @saved="divisions.load()" />
       <div v-else ref="page" class="agency">
         <header>
           <h1 v-if="!agency">登记本机关</h1>
-          <h1 v-else-if="sample.holes.length">{{ plainText(agency.shortName) }}的文书<em>还空着 {{ sample.holes.length }} 处</em></h1>
-          <h1 v-else>{{ plainText(agency.shortName) }}的文书信息已齐</h1>
+          <h1 v-else-if="sample.holes.length">{{ plainText(agency.shortName) }}的文书<em>尚有 {{ sample.holes.length }} 处未填写</em></h1>
+          <h1 v-else>{{ plainText(agency.shortName) }}的文书信息已齐全</h1>
           <el-button v-if="isStaffNext" type="primary" @click="router.push('/opening/people')">下一步：导入人员名单</el-button>
           <el-select v-if="agencies.length > 1" :model-value="agency?.id" aria-label="文书名义" @change="(id: string) => router.replace({ query: { id } })">
             <el-option v-for="one in agencies" :key="one.id" :value="one.id" :label="plainText(one.name)" />
@@ -74,8 +74,8 @@ watch([() => route.query.field, page], async ([field]) => {
         <div class="in-column">
           <section class="card record">
             <h2>机关信息</h2>
-            <p v-if="agency?.kind === 'branch'" class="hint">分局只在以自己的名义处罚时才需要填全；复议机关、法院和银行不填的沿用上级局的。</p>
-            <p v-else-if="!agency" class="hint">已填的内容是按区划名称推测的，请对照本机关的正式文书核对。</p>
+            <p v-if="agency?.kind === 'branch'" class="hint">分局仅在以自己的名义处罚时需填写完整；复议机关、法院和银行如不填写，沿用上级局的信息。</p>
+            <p v-else-if="!agency" class="hint">已填内容根据区划名称推测，请对照本机关的正式文书核对。</p>
             <OrganisationEdit :key="`${agency?.id} ${agency?.version}`" :organisation="agency" :proposed="proposals.find(one => one.kind === 'bureau')"
               :editable="editable" for-papers @saved="load.reload()" @cancel="router.push('/opening')" />
           </section>

@@ -50,18 +50,18 @@ const print = () => window.print()
       <div class="guide">
         <header>
           <h1 v-if="stops.length && stops.every(stop => stop.path === '/rules/needed')">
-            <em>还差 {{ stops.length }} 项</em>，才能办理超标案件<small>；其他案件可以办理</small>
+            <em>还差 {{ stops.length }} 项</em>，方可办理超标案件<small>；其他案件可办理</small>
           </h1>
-          <h1 v-else-if="stops.length"><em>还差 {{ stops.length }} 项</em>，才能作出第一份处罚决定</h1>
+          <h1 v-else-if="stops.length"><em>还差 {{ stops.length }} 项</em>，方可作出第一份处罚决定</h1>
           <h1 v-else-if="largeCaseStops.length">能办一般案件<small>，较大的案件还差 {{ largeCaseStops.length }} 项</small></h1>
-          <h1 v-else>能办案，可以正式使用<small v-if="incompleteCount">；另有 {{ incompleteCount }} 步的缺项请尽早补齐</small></h1>
+          <h1 v-else>已具备办案条件，可正式使用<small v-if="incompleteCount">；另有 {{ incompleteCount }} 步的缺项请尽早补齐</small></h1>
           <p class="hint">
-            <template v-if="guide.day">开通第 {{ guide.day }} 天 · </template>按 {{ minuteText(guide.at).slice(11) }} 的数据算出
+            <template v-if="guide.day">开通第 {{ guide.day }} 天 · </template>按 {{ minuteText(guide.at).slice(11) }} 的数据计算
             <button type="button" class="as-link no-print" @click="reload">重新计算</button>
           </p>
         </header>
         <section class="card trial">
-          <h2>办案条件检查 <small>按现有的人员、规则和机关信息，试走一个一般案件和一个有听证、集体讨论的较大案件</small></h2>
+          <h2>办案条件检查 <small>按现有的人员、规则和机关信息，模拟办理一个一般案件和一个有听证、集体讨论的较大案件</small></h2>
           <StageBar :stages="stages" />
           <ul v-if="cards.length" class="cards unmarked" :class="{ large: !stops.length }">
             <li v-for="(stop, at) in showsAllStops ? cards : cards.slice(0, mostCards)" :key="`${stop.step} ${stop.title}`" :class="{ first: at === 0 }">
@@ -84,21 +84,21 @@ const print = () => window.print()
         <div class="below">
           <section class="card table">
             <h2>
-              开通步骤 <small>完成 {{ guide.steps.filter(step => step.state === 'done').length }} 步。状态由数据算出，不用打勾；不必按顺序</small>
+              开通步骤 <small>完成 {{ guide.steps.filter(step => step.state === 'done').length }} 步。状态根据数据自动判断，无需勾选；可不按顺序完成</small>
               <RouterLink to="/manual/opening" class="no-print">开通说明 ›</RouterLink>
               <button type="button" class="as-link no-print" @click="print">打印分工表 ›</button>
             </h2>
             <div class="scroll rolls"><StepTable :steps="guide.steps" /></div>
             <p v-if="choices.noLoggers || noOutlets" class="hint loggers no-print">
-              {{ choices.noLoggers ? '本局不接收自动监测数据，相关的步骤、菜单和手册在登记第一台监测设备后显示。' : '没有自动监测设备，或者数据直接传上级平台？' }}
+              {{ choices.noLoggers ? '本局不接收自动监测数据，相关的步骤、菜单和手册在登记第一台监测设备后显示。' : '没有自动监测设备，或数据直传上级平台？' }}
               <button v-if="session.may('managePeople')" type="button" class="as-link" @click="setNoLoggers(!choices.noLoggers)">
-                {{ choices.noLoggers ? '现在就显示' : '本局不接收自动监测数据' }}
+                {{ choices.noLoggers ? '立即显示' : '本局不接收自动监测数据' }}
               </button>
-              <template v-else-if="!choices.noLoggers">请安全管理员在这里登记。</template>
+              <template v-else-if="!choices.noLoggers">请安全管理员在此登记。</template>
             </p>
           </section>
           <section v-if="sample.data.value" class="card paper no-print">
-            <h2>现在出决定书会是这样 <button type="button" class="as-link" @click="isSampleOpen = true">查看完整样张 ›</button></h2>
+            <h2>当前决定书预览 <button type="button" class="as-link" @click="isSampleOpen = true">查看完整样张 ›</button></h2>
             <SampleSheet :sample="sample.data.value" short />
             <el-dialog v-model="isSampleOpen" title="处罚决定书样张（不占文号）" width="min(820px, 96vw)" top="4vh">
               <SampleSheet :sample="sample.data.value" @click="isSampleOpen = !($event.target as HTMLElement).closest('a')" />

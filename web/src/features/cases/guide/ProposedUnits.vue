@@ -28,13 +28,13 @@ async function save() {
 <template>
   <section class="card units">
     <h2>执法队伍和分局</h2>
-    <p class="hint gap-below">按区划推测，尚未登记。名称不对的直接改，没有设的去掉勾；以后在<RouterLink to="/organisations">机构名录</RouterLink>中还可以增改。</p>
+    <p class="hint gap-below">按区划推测，尚未登记。名称有误可直接修改，未设立的机构请取消勾选；此后在<RouterLink to="/organisations">机构名录</RouterLink>中还可增改。</p>
     <div v-for="row in rows" :key="`${row.kind} ${row.division}`" class="row">
       <el-checkbox v-model="row.wanted" :aria-label="`登记${row.shortName}`" />
       <el-input v-model="row.name" maxlength="100" aria-label="机构名称" />
       <el-input v-model="row.shortName" maxlength="50" aria-label="简称" />
     </div>
-    <el-button type="primary" :loading="busy" :disabled="!tickedRows.length" @click="save">登记这 {{ tickedRows.length }} 个机构</el-button>
+    <el-button type="primary" :loading="busy" :disabled="!tickedRows.length" @click="save">登记以上 {{ tickedRows.length }} 个机构</el-button>
   </section>
 </template>
 

@@ -10,7 +10,7 @@ const initial = () => ({ division: home && !second && !home.code.endsWith('00') 
 
 <template>
   <ListPage name="rehearsals" path="/api/rehearsals" :row-path="row => `/rehearsals/${row.id}`" :states="[]"
-    :empty="{ title: '尚未演练过', detail: '一张虚构的 12345 工单变成案件，依次送到各岗位的待办，每人点一次。不占文号，不进统计。由安全管理员开始。' }">
+    :empty="{ title: '尚未演练', detail: '将一张虚构的 12345 工单办成案件，依次送至各岗位的待办，每人操作一次。不占用文号，不计入统计。由安全管理员发起。' }">
     <template #actions>
       <RequestButton path="/api/rehearsals" word="开始演练" verb="开始" permission="managePeople" next="第一步送到执法负责人的待办。" :initial="initial" opens="/rehearsals" />
     </template>

@@ -40,15 +40,15 @@ const readyPercent = (step: Step) => `${step.of ? Math.round(100 * step.ready / 
         </td>
         <td class="count">
           <span class="bar" :class="{ empty: !step.ready }" aria-hidden="true"><span :style="{ width: readyPercent(step) }" /></span>
-          {{ step.of ? `${step.ready}/${step.of} ${step.unit}` : '还没有' }}
+          {{ step.of ? `${step.ready}/${step.of} ${step.unit}` : '暂无' }}
         </td>
         <td class="who">{{ whoOf(step) }}</td>
         <td class="go no-print">
           <RouterLink v-if="step.mine" :to="step.path" :aria-label="`办理${words.OpeningStep[step.step].word}`">
-            {{ step.state === 'done' ? '查看' : '去办' }} ›
+            {{ step.state === 'done' ? '查看' : '去办理' }} ›
           </RouterLink>
           <a v-else-if="otherPost(step)" :href="step.path" :aria-label="`办理${words.OpeningStep[step.step].word}`" :title="`切换到${otherPost(step)!.title}`"
-            @click.prevent="go(step)">去办 ›</a>
+            @click.prevent="go(step)">去办理 ›</a>
         </td>
       </tr>
     </tbody>

@@ -44,9 +44,9 @@ async function save() {
     <LoadState :load="load">
       <template #default="{ data }">
         <h2>{{ data.year }} 年已用的文号 <StateTag v-bind="data.checked ? { word: '已核对', tone: 'good' } : { word: '尚未核对', tone: 'bad' }" /></h2>
-        <p class="hint">启用本系统以前，每种文书今年编到了第几号，系统就从下一号接着编；没有用过的填 0。代字要与原来的写法一致。</p>
+        <p class="hint">请填写启用本系统前各类文书今年已使用的最后一个编号，系统将从下一号续编；未使用过的填 0。代字须与原写法一致。</p>
         <p v-if="!data.checked" class="hint">
-          刚从备份恢复的：请向办案人员查明每种文书实际发出的最后一号，填入“已用到”，并展开下方的其他文书一并核对。“下一个文号”必须是没有用过的。
+          如刚从备份恢复，请向办案人员查明每种文书实际发出的最后一号，填入“已用到”，并展开下方的其他文书一并核对。“下一个文号”必须未被使用。
         </p>
         <table class="ruled gap-around">
           <thead><tr><th scope="col">文书</th><th scope="col">代字</th><th scope="col">已用到</th><th scope="col">下一个文号</th></tr></thead>
@@ -56,21 +56,21 @@ async function save() {
               <td><el-input v-model="inputs[one.kind]!.lead" :disabled="!editable" maxlength="20" :aria-label="`${one.papers}的代字`" /></td>
               <td>
                 <el-input-number v-model="inputs[one.kind]!.used" :disabled="!editable" :min="one.brought" :max="99999" :precision="0" :controls="false"
-                  value-on-clear="min" :aria-label="`${one.papers}已用到第几号`" />
+                  value-on-clear="min" :aria-label="`${one.papers}已用编号`" />
               </td>
               <td>
                 {{ plainText(inputs[one.kind]!.lead) }}〔{{ data.year }}〕{{
                   String(Math.max(inputs[one.kind]!.used, one.given) + 1).padStart(one.padded ? 3 : 1, '0') }}号
-                <small v-if="one.brought" class="hint">导入的最大是 {{ one.brought }} 号</small>
+                <small v-if="one.brought" class="hint">已导入的最大编号为 {{ one.brought }} 号</small>
               </td>
             </tr>
           </tbody>
         </table>
         <p v-if="data.unmatched.length" class="caution small-text gap-below">
-          导入的文号中，{{ data.unmatched.slice(0, 5).map(plainText).join('、') }}的代字与上表都不同，系统不会接着它们编。是本机关的文号的，请把代字改成一致。
+          导入的文号中，{{ data.unmatched.slice(0, 5).map(plainText).join('、') }}的代字与上表均不一致，系统不会据此续编。如为本机关文号，请将代字改为一致。
         </p>
         <footer>
-          <el-button v-if="editable" type="primary" :loading="busy" @click="save">已核对，从下一号接着编</el-button>
+          <el-button v-if="editable" type="primary" :loading="busy" @click="save">已核对，从下一号续编</el-button>
           <button v-if="!showsAll" type="button" class="as-link" @click="showsAll = true">其他 {{ data.series.length - rows.length }} 种文书 ›</button>
         </footer>
       </template>

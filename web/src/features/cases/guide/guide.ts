@@ -17,7 +17,7 @@ export const largeOf = (guide: Guide): Stop[] =>
   guide.steps.flatMap((step, at) => step.lacks.filter(lack => lack.stopsLarge).map(lack => ({ ...lack, step: at + 1 })))
 
 /** The text that tells the reader who is responsible. */
-export const whoOf = ({ mine, who }: { mine: boolean, who: readonly string[] }) => (mine ? '您来办' : who.join('、') || '还没有人')
+export const whoOf = ({ mine, who }: { mine: boolean, who: readonly string[] }) => (mine ? '由您办理' : who.join('、') || '暂无人员')
 
 /** Splits a text of the sample into pieces; a placeholder for a missing detail gets the address of its field. */
 export function piecesOf(text: string, holes: Sample['holes']): { text: string, path?: string }[] {

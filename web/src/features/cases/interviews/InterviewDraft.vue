@@ -98,15 +98,15 @@ const finish = () => perform(async () => {
           <button type="button" class="as-link" @click="text.rows.splice(at, 1)">删除此问</button>
           <el-input v-model="row.answered" type="textarea" :autosize="{ minRows: 2 }" :aria-label="`答 ${at + 1}`" placeholder="答" class="answer" />
           <button v-if="!row.answered && row.asked.includes('姓名、身份证件号码')" type="button" class="as-link"
-            @click="row.answered = describePerson(text)">答的与上方相同</button>
+            @click="row.answered = describePerson(text)">回答与上方相同</button>
         </div>
-        <p><el-button @click="text.rows.push({ asked: '', answered: '' })">加一问</el-button></p>
+        <p><el-button @click="text.rows.push({ asked: '', answered: '' })">添加问题</el-button></p>
         <BankPicker :answers="[]" :causes="data.causes" :taken="text.rows.map(row => row.asked)"
           @take="questions => text?.rows.push(...questions.map(asked => ({ asked, answered: '' })))" />
         <FormField v-slot="{ id: field }" field="to" label="结束时间" required><NowPicker :id="field" v-model="text.to" verb="询问结束" /></FormField>
         <p class="foot">
-          <el-button type="primary" :disabled="!!heldBack(uploads)" @click="finish()">{{ text.to ? '定稿并下载' : '现在结束，定稿并下载' }}</el-button>
-          <span v-if="fault" class="fault" role="alert">草稿没有保存：{{ fault }} <button type="button" class="as-link" @click="saveQuietly()">再保存一次</button></span>
+          <el-button type="primary" :disabled="!!heldBack(uploads)" @click="finish()">{{ text.to ? '定稿并下载' : '结束询问，定稿并下载' }}</el-button>
+          <span v-if="fault" class="fault" role="alert">草稿未保存：{{ fault }} <button type="button" class="as-link" @click="saveQuietly()">重新保存</button></span>
           <span v-else class="hint" role="status">{{ unsaved ? '正在保存草稿…' : '草稿已保存' }}</span>
         </p>
       </div>

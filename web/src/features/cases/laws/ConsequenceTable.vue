@@ -18,7 +18,7 @@ defineProps<{ rows: readonly Schemas['Consequence'][] }>()
       </tr>
     </tbody>
   </table>
-  <p v-else class="hint">两条都没有罚款以外的处罚。</p>
+  <p v-else class="hint">两个条款均无罚款以外的处罚。</p>
 </template>
 
 <style scoped>

@@ -12,7 +12,7 @@ defineProps<{ file: CaseFileView }>()
   <section v-if="file.laws.length || file.doubles.length || file.doubts.length" class="card">
     <p v-for="{ violation, comparison } in file.laws" :key="violation" :class="{ near: comparison.otherIsLighter }">
       <b>{{ titled('新旧法', file, violation) }}</b>{{ verdictOf(comparison) }}
-      <RouterLink :to="`/cases/${file.case.id}/law?violation=${violation}`">看比较 ›</RouterLink>
+      <RouterLink :to="`/cases/${file.case.id}/law?violation=${violation}`">查看比较 ›</RouterLink>
     </p>
     <p v-for="(one, at) in file.doubles" :key="at" class="near">
       <b>可能是同一行为</b>{{ plainText(one.said) }} <RouterLink v-if="one.path" :to="one.path">打开 ›</RouterLink>

@@ -63,7 +63,7 @@ async function switchLaw() {
 <template>
   <LoadState v-slot="{ data: file }" :load="load">
     <p v-if="!compareView" class="card">
-      {{ violationOf(file, violation).law ? '这项违法行为终了以后法律没有变化，不必比较。' : '还没有选定法律依据，选定以后在这里比较新旧法。' }}
+      {{ violationOf(file, violation).law ? '该违法行为终了后法律未发生变化，无需比较。' : '尚未选定法律依据，选定后在此比较新旧法。' }}
       <RouterLink :to="`/cases/${id}`">回到案件</RouterLink>
     </p>
     <article v-else class="laws">
@@ -81,24 +81,24 @@ async function switchLaw() {
       <section class="card whole">
         <h2>
           两个罚款幅度 <small>{{ compareView.comparison.said }}</small>
-          <button type="button" class="as-link" @click="isTextOpen = true">看两条原文 ›</button>
+          <button type="button" class="as-link" @click="isTextOpen = true">查看条文原文 ›</button>
         </h2>
         <RangeScale :sides="compareView.sides" :counted="compareView.law.counted" />
       </section>
       <section class="card steps">
         <h2>
-          罚款逐行计算 <small>{{ plainText(compareView.one.assessment?.tableTitle || '没有按裁量表计算') }} · 单位：元</small>
+          罚款逐行计算 <small>{{ plainText(compareView.one.assessment?.tableTitle || '未按裁量表计算') }} · 单位：元</small>
           <button v-if="may('assessFine')" type="button" class="as-link" @click="isAssessOpen = true">{{ compareView.one.assessment ? '调整情节' : '裁量' }}</button>
         </h2>
         <BothFines v-if="compareView.one.assessment" :sides="compareView.sides" :weighed="compareView.one.assessment" :evidence="evidence" />
-        <p class="hint gap-above">{{ compareView.one.assessment ? '情节或者数额一有改动，即重新比较。两边相等的，适用行为时的法律。' : '还没有裁量。裁量以后，按相同情节在两部法律下各算一次。' }}</p>
+        <p class="hint gap-above">{{ compareView.one.assessment ? '情节或数额变动后自动重新比较。如两者相等，适用行为时的法律。' : '尚未裁量。裁量后，按相同情节依两部法律分别计算。' }}</p>
       </section>
       <section class="card">
         <h2>罚款以外的后果</h2>
         <ConsequenceTable :rows="compareView.comparison.consequences" />
       </section>
       <section class="card wording">
-        <h2>{{ compareView.comparison.otherIsLighter ? '现在所选的依据不能使用' : '告知书和决定书这样写' }}</h2>
+        <h2>{{ compareView.comparison.otherIsLighter ? '当前所选依据不可用' : '告知书和决定书中的表述' }}</h2>
         <p v-if="compareView.comparison.otherIsLighter">所选的是{{ compareView.law.chosen.penaltyLaw }}。{{ compareView.comparison.said }}</p>
         <p v-else class="paper">{{ plainText(compareView.wording) }}</p>
         <footer v-if="may('chooseBasis')" class="in-row gap-above">
@@ -106,7 +106,7 @@ async function switchLaw() {
             适用{{ correctSide.word }}{{ correctSide.fine ? `，罚款 ${shortYuan(correctSide.fine)}` : '' }}
           </el-button>
           <el-button :type="compareView.comparison.needsReason && !compareView.law.oldLawReason ? 'primary' : undefined" @click="isBasisOpen = true">
-            {{ compareView.comparison.needsReason ? '写明理由' : '重新选定依据' }}
+            {{ compareView.comparison.needsReason ? '填写理由' : '重新选定依据' }}
           </el-button>
           <small class="at-end">{{ compareView.comparison.needsReason ? '作出决定前须经法制审核' : `听证：${file.hearingThreshold}` }}</small>
         </footer>

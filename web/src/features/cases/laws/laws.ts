@@ -35,8 +35,8 @@ export function verdictOf(comparison: Comparison): string {
   const fine = (comparison.applies === 'new' ? comparison.new : comparison.old)?.fine
   const amount = fine ? `：罚款 ${shortYuan(fine)}` : ''
   return {
-    old: `新法并不更轻，应适用行为时的法律${amount}`, new: `新法较轻，应适用新法${amount}`, neither: '新旧法有一部不处罚这一行为，不得处罚',
-    byAmount: '只看幅度分不出轻重，裁量以后再比较', byReview: '新旧法互有轻重，须写明理由，由法制审核确定',
+    old: `新法并不更轻，应适用行为时的法律${amount}`, new: `新法较轻，应适用新法${amount}`, neither: '新旧法中有一部不处罚该行为，不得处罚',
+    byAmount: '仅凭幅度无法判断轻重，裁量后再比较', byReview: '新旧法互有轻重，须说明理由，由法制审核确定',
   }[comparison.applies]
 }
 

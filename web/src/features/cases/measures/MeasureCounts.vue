@@ -43,9 +43,9 @@ const barWidth = (lines: readonly Line[], figure: Schemas['Figure']) =>
             {{ figure.title }}<p><b><FigureLink :figure="figure" /></b> {{ figure.unit }}</p><span class="hint">{{ figure.definition }}</span>
           </li>
         </ul>
-        <section v-if="!shownIndexes.length" class="card"><EmptyState kind="nothing-found" title="这段时间没有配套措施的记录" detail="换一段时间或者区域再看。" /></section>
+        <section v-if="!shownIndexes.length" class="card"><EmptyState kind="nothing-found" title="该时段无配套措施记录" detail="请更换时段或区域。" /></section>
         <template v-else>
-          <p v-if="shownIndexes.length < data.sum.length" class="hint">这段时间没有记录的：{{ data.sum.filter(one => !one.value).map(one => one.title).join('、') }}。</p>
+          <p v-if="shownIndexes.length < data.sum.length" class="hint">该时段无记录的措施：{{ data.sum.filter(one => !one.value).map(one => one.title).join('、') }}。</p>
           <section v-for="(lines, by) in { 月份: data.months, 区域: data.areas }" :key="by" class="card">
             <h2>按{{ by }}</h2>
             <table class="ruled">

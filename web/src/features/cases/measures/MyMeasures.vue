@@ -29,7 +29,7 @@ function openForm(path: string, act: string, word: string, version: number) {
     <header class="card in-row-wide to-ends"><h1>查封扣押和限产停产</h1><RouterLink :to="`/my-cases/${id}`">案件和文书</RouterLink></header>
     <LoadState :load="load">
       <template #default="{ data }">
-        <EmptyState v-if="data.length === 0" kind="nothing-found" title="本案没有查封扣押，也没有限产停产" />
+        <EmptyState v-if="data.length === 0" kind="nothing-found" title="本案无查封扣押和限产停产措施" />
         <section v-for="one in data" :key="one.path" class="card in-column">
           <div class="in-row-wide to-ends">
             <h2>{{ one.facts.measure }} {{ one.facts.number }}（{{ one.state }}）</h2>

@@ -37,6 +37,6 @@ const overrides = ({ groundId }: FormValues): FieldOverrides => ({
 
 <template>
   <RequestForm v-model:open="open" :path="`/api/cases/${file.case.id}/propose-seizure`" title="提请查封扣押" verb="提请" :overrides="overrides"
-    :order="['kind', 'groundId', 'reason', 'evidenceIds', 'fileIds']" next="交负责人审批；情况紧急的，提请后可以先实施。"
+    :order="['kind', 'groundId', 'reason', 'evidenceIds', 'fileIds']" next="交负责人审批；如情况紧急，提请后可先实施。"
     :known="findNext(file, 'proposeSeizure')?.knownPath" :extra-body="{ version: file.case.version }" @done="emit('done')" />
 </template>

@@ -23,15 +23,15 @@ function search() {
 
 <template>
   <h1>查封扣押和限产停产</h1>
-  <p class="hint">已经实施的查封、扣押和责令限制生产、停产整治，以及延期和解除的情况。</p>
+  <p class="hint">已实施的查封、扣押和责令限制生产、停产整治，以及延期和解除的情况。</p>
   <form class="line in-row-wide" role="search" @submit.prevent="search">
     <label v-for="(word, key) in kinds" :key="key"><input v-model="kind" type="radio" :value="key"> {{ word }}</label>
-    <input v-model="q" type="search" aria-label="当事人或者文号" placeholder="当事人或者文号">
+    <input v-model="q" type="search" aria-label="当事人或文号" placeholder="当事人或文号">
     <button type="submit">查找</button>
   </form>
   <LoadState :load="load">
     <template #default="{ data }">
-      <p v-if="data.items.length === 0" class="card">没有记录。</p>
+      <p v-if="data.items.length === 0" class="card">暂无记录。</p>
       <article v-for="row in data.items.filter(one => one.withdrawal)" :key="row.id" class="card">
         <b>{{ row.number }}</b> {{ row.measure }}（已撤回公开）
         <p>{{ plainText(row.withdrawal ?? '') }}</p>

@@ -34,7 +34,7 @@ const findings = { corrected: '已改正', continuing: '仍在继续', stopped: 
       <RouterLink :to="`/papers/${order.paperId}`">第{{ at + 1 }}轮</RouterLink>
       {{ order.servedOn ? `${dayText(order.servedOn)} 送达` : '尚未送达' }}；{{
         order.finding ? `${factText(order.reinspectedOn ?? '')} 复查，${findings[order.finding]}：${plainText(order.findingNote ?? '')}`
-        : order.plannedOn ? `定于 ${dayText(order.plannedOn)} 暗查（当事人看不到）` : '尚未复查'
+        : order.plannedOn ? `定于 ${dayText(order.plannedOn)} 暗查（当事人无法查看）` : '尚未复查'
       }}
       <span v-for="(report, place) in order.reports ?? []" :key="place" class="report">
         当事人于 {{ dayText(report.on) }} 报告改正情况：{{ plainText(report.text) }} <FileLinks :ids="report.fileIds" />

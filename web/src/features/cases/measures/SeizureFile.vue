@@ -23,7 +23,7 @@ const rules = useLoad(() => get('/api/measures/rules'))
 const looks = { review: { primary: true }, deliberate: { primary: true }, approve: { primary: true }, handBack: { primary: true } }
 const partGrounds = Object.fromEntries((['unrelated', 'corrected', 'decided', 'expired', 'other'] as const).map(key => [key, words.ReleaseGround[key].word]))
 const releasePartForm = ({ held }: Seizure): Partial<FormOptions> => ({
-  next: '制作决定书，由承办人送达；其余的期限不变。',
+  next: '制作决定书，由承办人送达；其余部分的期限不变。',
   overrides: { parts: { required: true, control: { is: PartLines, takes: () => ({ held }) } }, ground: { choices: partGrounds } },
 })
 const deliberationForm = ({ caseId }: Seizure): Partial<FormOptions> => ({

@@ -17,7 +17,7 @@ const removeThing = (at: number) => { things.value = things.value.filter((_, eac
     <el-input v-model="thing.place" maxlength="200" placeholder="存放地点" :aria-label="`第${at + 1}项存放地点`" />
     <el-select v-if="sorts" :model-value="thing.sort ?? undefined" placeholder="类别" :aria-label="`第${at + 1}项类别`"
       @update:model-value="(sort: string) => { thing.sort = sort }" :options="optionsOf(sorts)" />
-    <el-button v-if="things.length > 1" text @click="removeThing(at)">删除这一项</el-button>
+    <el-button v-if="things.length > 1" text @click="removeThing(at)">删除该项</el-button>
   </div>
   <el-button class="add" size="small" @click="addThing">添加一项</el-button>
 </template>

@@ -13,7 +13,7 @@ export default {
   asks: {
     proposeDailyFine,
     proposePreservation: () => ({
-      verb: '提请', next: '交负责人审批；情况紧急的，提请后可以先实施。',
+      verb: '提请', next: '交负责人审批；如情况紧急，提请后可先实施。',
       overrides: { things: { required: true, control: { is: ThingsInput } }, onlyEvidence: { ...tick, required: true } },
     }),
   },

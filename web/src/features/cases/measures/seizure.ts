@@ -40,7 +40,7 @@ export function seizeAsking({ id, things, approvedAt }: Seizure): FormOptions {
     overrides: {
       urgency: approvedAt
         ? { required: true, hint: '开始时间早于批准时间，请填写当时的紧急情况', when: ({ at }) => isBeforeApproval(String(at), approvedAt) }
-        : { required: true, hint: '尚未批准：情况紧急的才可以当场实施，之后须补办审批' },
+        : { required: true, hint: '尚未批准：仅情况紧急时可当场实施，事后须补办审批' },
       rightsTold: { ...tick, required: true, when: ({ presence }) => presence !== 'absent' },
       haltsDischarge: tick,
       statement: { when: ({ presence }) => presence !== 'absent' },
@@ -62,11 +62,11 @@ export const approvalFit = (isUrgent: boolean): FieldOverrides =>
 
 /** What the case demands of a measure that is still in effect. */
 export const describeReleaseCall = ({ releaseCall, inEffectAt, endedOn }: Pick<Seizure, 'releaseCall' | 'inEffectAt' | 'endedOn'>) =>
-  (releaseCall && inEffectAt && !endedOn && !releaseCall.answered ? `${releaseCall.why}，${releaseCall.binding ? '应当立即解除' : '不再需要的应当解除'}` : null)
+  (releaseCall && inEffectAt && !endedOn && !releaseCall.answered ? `${releaseCall.why}，${releaseCall.binding ? '应当立即解除' : '不再需要查封扣押时应当解除'}` : null)
 
 /** Offers the statutory grounds for not carrying out a seizure. */
 export const refusalFit = (rules: Schemas['MeasureRules'] | undefined): FieldOverrides =>
-  ({ exemptionId: { kind: 'choice', choices: groundsFor(rules, 'exemption'), hint: '应当实施的情形须选一项，或者确认所报情形不成立' }, unfounded: tick })
+  ({ exemptionId: { kind: 'choice', choices: groundsFor(rules, 'exemption'), hint: '请选择一项应当实施的情形，或确认所报情形不成立' }, unfounded: tick })
 
 /** The items still held, and the items freed by partial releases. */
 export const heldText = ({ things, held, releases }: Seizure) =>

@@ -14,8 +14,8 @@ const facts = (it: RowOf<'/api/phone-services'>) => [
   ['拒收理由', it.refusalReason], ['见证人', it.witness], ['送达人', it.officers], ['传到时间', shortText(it.arrivedAt)],
 ] as const
 const advice = (differs: boolean) => differs
-  ? '两次送达都有效的，以先送达的为准。要采用手机回证，点“更正”，选“这份手机回证”，期限随之重算；否则由负责人点“留存不采用”。'
-  : '日期记错的，先“更正”，再“重新入卷”；不能采用的，由负责人点“留存不采用”。'
+  ? '两次送达均有效时，以先送达的为准。如采用手机回证，请点击“更正”并选择“这份手机回证”，期限随之重算；否则由负责人点击“留存不采用”。'
+  : '如日期有误，请先“更正”再“重新入卷”；如不能采用，由负责人点击“留存不采用”。'
 </script>
 
 <template>

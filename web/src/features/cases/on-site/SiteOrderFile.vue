@@ -24,11 +24,11 @@ const facts = (it: RowOf<'/api/site-orders'>) => [
     :state="it => words.SiteOrderState[it.state]">
     <template #texts="{ thing }">
       <el-alert v-if="thing.doubts && thing.state !== 'revoked'" class="line" type="warning" :closable="false"
-        title="请核对，有错的由局领导撤销" :description="thing.doubts" />
-      <p v-if="thing.state === 'revoked'" class="line">撤销决定书须送达当事人：在手机的任务页点“送达文书”，没有送达的列在那里。</p>
+        title="请核对，如有误，由局领导撤销" :description="thing.doubts" />
+      <p v-if="thing.state === 'revoked'" class="line">撤销决定书须送达当事人：在手机的任务页点击“送达文书”，可查看未送达的文书。</p>
       <p v-if="thing.state === 'inCase'" class="line">送达和复查见<RouterLink :to="`/cases/${thing.caseId}`">案件</RouterLink>。</p>
-      <p v-if="thing.state === 'defied'" class="line">请从这次检查的线索提请立案；批准立案时，这份决定和复查结果自动并入。</p>
-      <p class="line">来自<RouterLink :to="`/notebooks/${thing.notebookId}`">这次检查的现场记录</RouterLink>。</p>
+      <p v-if="thing.state === 'defied'" class="line">请从本次检查的线索提请立案；批准立案时，该决定和复查结果自动并入。</p>
+      <p class="line">来自<RouterLink :to="`/notebooks/${thing.notebookId}`">本次检查的现场记录</RouterLink>。</p>
       <p v-if="thing.enterpriseId" class="line">已归入<RouterLink :to="`/sources/${thing.enterpriseId}`">污染源档案</RouterLink>。</p>
       <p class="line">签名的回证：<FileLinks :ids="[thing.receiptId]" /></p>
       <p v-if="thing.fileIds.length" class="line">复查材料：<FileLinks :ids="thing.fileIds" /></p>

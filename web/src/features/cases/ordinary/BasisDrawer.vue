@@ -92,13 +92,13 @@ const ownDuty = computed(() => !!chosenBasis.value?.violatedLaw && !!model.value
 
 const requireText = (needed: unknown, given: string | undefined, fault: string) => (needed && !given?.trim() ? [fault] : undefined)
 const check = (now: Model) => ({
-  row: requireText(true, row.value, '请选定一项依据'), key: requireText(row.value, now.key, '请选定档次'), reason: requireText(true, now.reason, '请写明选择的理由'),
+  row: requireText(true, row.value, '请选定一项依据'), key: requireText(row.value, now.key, '请选定档次'), reason: requireText(true, now.reason, '请填写选择的理由'),
   violated: requireText(ownDuty.value || (chosenBasis.value && !chosenBasis.value.violatedLaw), now.violated, '请填写违反的条款'),
-  dutyReason: requireText(ownDuty.value, now.dutyReason, '请写明改写的理由'),
+  dutyReason: requireText(ownDuty.value, now.dutyReason, '请填写改写的理由'),
   counted: preview.value?.counts && !now.counted ? [`请填写${preview.value.counts}`] : undefined,
-  condition: requireText(mustProve.value, now.condition, '请写明认定这一情形的事实'),
-  compared: requireText(mustCompare.value, comparedKey.value, '请选出本案对照的一档'),
-  oldLawReason: requireText(comparison.value?.needsReason, now.oldLawReason, '请写明适用所选法律的理由'),
+  condition: requireText(mustProve.value, now.condition, '请填写认定该情形的事实'),
+  compared: requireText(mustCompare.value, comparedKey.value, '请选择本案对照的一档'),
+  oldLawReason: requireText(comparison.value?.needsReason, now.oldLawReason, '请填写适用所选法律的理由'),
 })
 async function submit() {
   const { id, version } = props.file.case
@@ -135,8 +135,8 @@ async function submit() {
                 </span>
               </el-radio>
             </el-radio-group>
-            <p v-if="!rows.length && choices.unfitting?.length" class="hint">该案由的条款都不适用于这一类当事人，请先更正当事人类别或者案由。</p>
-            <p v-else-if="!rows.length" class="hint">该案由在行为终了日没有候选依据，请先更正案由或者违法行为的日期。</p>
+            <p v-if="!rows.length && choices.unfitting?.length" class="hint">该案由的条款均不适用于该类当事人，请先更正当事人类别或案由。</p>
+            <p v-else-if="!rows.length" class="hint">该案由在行为终了日无候选依据，请先更正案由或违法行为的日期。</p>
           </FormField>
           <FormField v-if="row" field="key" label="档次" required>
             <el-radio-group v-model="model.key" aria-label="档次" class="tiers">
@@ -146,26 +146,26 @@ async function submit() {
                 <span v-if="unfitting.includes(one)" class="more">本案当事人不适用</span>
               </el-radio>
             </el-radio-group>
-            <p v-if="chosenBasis && besideFine(chosenBasis).length" class="beside small-text"><b>这一档另有：</b>{{ besideFine(chosenBasis).join('；') }}。</p>
+            <p v-if="chosenBasis && besideFine(chosenBasis).length" class="beside small-text"><b>该档另有：</b>{{ besideFine(chosenBasis).join('；') }}。</p>
           </FormField>
           <p v-if="preview?.powerless" class="note box-caution gap-below" role="alert">
             {{ preview.powerless }}<RouterLink :to="`/causes/${chosenBasis?.code}`">打开案由 ›</RouterLink>
           </p>
           <FormField v-if="preview?.counts" v-slot="{ id }" field="counted" :label="preview.counts" required
-            :hint="chosenBasis && model.counted ? `罚款幅度 ${rangeText(chosenBasis, model.counted)}` : '用来换算罚款幅度。'">
+            :hint="chosenBasis && model.counted ? `罚款幅度 ${rangeText(chosenBasis, model.counted)}` : '用于换算罚款幅度。'">
             <el-input-number :id="id" v-model="model.counted" :min="0" :precision="preview.counts.endsWith('（元）') ? 2 : undefined" :controls="false" />
           </FormField>
-          <FormField v-if="chosenBasis && preview?.conditions.length" field="found" label="本案另有的情形" hint="勾选的，条文为这一情形规定的处罚随之适用。">
+          <FormField v-if="chosenBasis && preview?.conditions.length" field="found" label="本案另有的情形" hint="勾选后，适用条文对该情形规定的处罚。">
             <el-checkbox-group v-model="model.found" aria-label="本案另有的情形">
               <el-checkbox v-for="kind in preview.conditions" :key="kind" :value="kind">{{ conditionText(chosenBasis, kind) }}</el-checkbox>
             </el-checkbox-group>
           </FormField>
           <FormField v-if="conditions.length" v-slot="{ id }" field="condition" :label="`认定“${conditions.join('；')}”的事实`" :required="mustProve"
-            :hint="`${mustProve ? '' : '建议处罚的必须填写。'}写入告知书和决定书；证据在“对应证据”中勾选。`">
+            :hint="`${mustProve ? '' : '建议处罚时必填。'}写入告知书和决定书；证据在“对应证据”中勾选。`">
             <el-input :id="id" v-model="model.condition" type="textarea" :rows="2" maxlength="500" />
           </FormField>
           <FormField v-if="comparison && (mustCompare || (comparedKey && comparison.options.length > 1))" field="compared" required
-            :label="`按本案事实，${chosenBasis?.inForceOnActDay ? '新法' : '旧法'}中对照哪一档`">
+            :label="`按本案事实，${chosenBasis?.inForceOnActDay ? '新法' : '旧法'}中对照的档次`">
             <el-radio-group v-model="model.compared" aria-label="对照的档次" class="options">
               <el-radio v-for="one in comparison.options" :key="one.key" :value="one.key">
                 {{ one.penaltyLaw }}（{{ one.tier?.when ?? one.itemName ?? one.title }}）{{ shortRange(one) }}
@@ -174,12 +174,12 @@ async function submit() {
           </FormField>
           <BasisComparison v-if="chosenBasis && comparison && !comparison.undecided" :chosen="chosenBasis" :comparison="comparison" :counted="model.counted" />
           <FormField v-if="mayReason" v-slot="{ id }" field="oldLawReason" label="新旧法互有轻重时，适用所选法律的理由" :required="comparison?.needsReason"
-            hint="互有轻重的才须填写，写入告知书和决定书，并须经法制审核。">
+            hint="仅在互有轻重时填写，写入告知书和决定书，并须经法制审核。">
             <el-input :id="id" v-model="model.oldLawReason" type="textarea" :rows="2" maxlength="500" />
           </FormField>
           <el-checkbox v-if="chosenBasis?.violatedLaw" v-model="model.ownDuty">本案违反的不是目录所列的条款（改写后须经法制审核）</el-checkbox>
           <FormField v-if="ownDuty || (chosenBasis && !chosenBasis.violatedLaw)" v-slot="{ id }" field="violated" label="违反的条款" required
-            :hint="`${ownDuty ? '' : '目录中没有，'}请查对行为发生时的法律原文，如“${chosenBasis?.inForceOnActDay ? '生态环境法典' : '水污染防治法'}第10条第1款”。`">
+            :hint="`${ownDuty ? '' : '目录中未列出，'}请查对行为发生时的法律原文，如“${chosenBasis?.inForceOnActDay ? '生态环境法典' : '水污染防治法'}第10条第1款”。`">
             <el-input :id="id" v-model="model.violated" maxlength="100" />
           </FormField>
           <FormField v-if="ownDuty" v-slot="{ id }" field="dutyReason" label="改写理由" required hint="写入案件审查意见表和法制审核意见书。">
@@ -192,7 +192,7 @@ async function submit() {
         <aside class="in-column" aria-label="条文">
           <BasisWords v-if="citedBasis" :cite="[citedBasis.penaltyLaw, citedBasis.violatedLaw].filter(Boolean).join('；')"
             :day="citedBasis.inForceOnActDay ? thisViolation.actTo : undefined" />
-          <p v-else class="hint">选定一项依据后，在这里对照条文。</p>
+          <p v-else class="hint">选定一项依据后，在此对照条文。</p>
         </aside>
       </div>
     </LoadState>

@@ -42,7 +42,7 @@ const penalty = computed(() => {
       <div class="title"><h1>{{ plainText(file.heading) }}</h1><p v-if="turn" class="turn">{{ plainText(turn) }}</p></div>
       <div class="line">
         <StateTag v-bind="caseStates[thisCase.state]" />
-        <RouterLink v-if="specialTrack && (specialTrack.step || file.sealed)" :to="specialTrack.path" :title="file.sealed ? '只有专案组成员看得到本案' : undefined">
+        <RouterLink v-if="specialTrack && (specialTrack.step || file.sealed)" :to="specialTrack.path" :title="file.sealed ? '本案仅专案组成员可见' : undefined">
           <StateTag :word="file.sealed ? '专案 · 保密' : '专案'" :tone="file.sealed ? 'bad' : 'blue'" />
         </RouterLink>
         <StateTag v-if="file.violations.some(one => one.causeCode === TYPED)" word="自填依据" tone="near" />

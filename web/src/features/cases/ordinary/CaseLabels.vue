@@ -31,7 +31,7 @@ async function save() {
 <template>
   <div class="labels">
     <template v-for="label in labels" :key="label.name">
-      <RouterLink v-if="!editedLabels || !label.byHand" :to="`/cases?label=${encodeURIComponent(label.name)}`" :title="label.byHand ? '手工标签' : '按条件自动带上'">
+      <RouterLink v-if="!editedLabels || !label.byHand" :to="`/cases?label=${encodeURIComponent(label.name)}`" :title="label.byHand ? '手工标签' : '按条件自动添加'">
         <el-tag size="small" :type="label.byHand ? 'info' : 'primary'" effect="plain">{{ plainText(label.name) }}</el-tag>
       </RouterLink>
     </template>

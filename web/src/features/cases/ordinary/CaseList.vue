@@ -30,7 +30,7 @@ const forms = {
 }
 function buildLabelForm(asked: Record<string, unknown>) {
   const rule = ruleOf({ ...asked, ...divisions.scope })
-  return { about: [['条件', sayRule(rule) || '暂无条件，请先在列表上方筛选。'] as const], extraBody: { rule } }
+  return { about: [['条件', sayRule(rule) || '未设置条件，请先在列表上方筛选。'] as const], extraBody: { rule } }
 }
 
 // The usual stages as tabs; rare ones are found by the filter.
@@ -52,18 +52,18 @@ const rareStages = stages.filter(one => rareStates.includes(one.key))
     :looks="{
       cause: { minWidth: 240 }, clockDue: { minWidth: 200 }, labels: { text: row => [...row.importedOn ? ['历史导入'] : [], ...row.labels].join('、') },
     }"
-    :empty="{ title: '暂无在办案件', detail: '现场检查查实的线索，由执法人员在线索页提请立案，批准后列在这里。', from: '/clues' }">
+    :empty="{ title: '暂无在办案件', detail: '现场检查查实的线索，由执法人员在线索页提请立案，批准后在此列出。', from: '/clues' }">
     <template #filters="{ filter, state }">
       <el-checkbox :model-value="!filter.underway" label="含待立案和已结案的" @change="all => { filter.underway = all ? '' : 'true' }" />
       <el-select v-model="filter.stage" clearable placeholder="其他阶段" aria-label="其他阶段" @change="filter.underway = ''"
         :options="rareStages" :props="{ value: 'key', label: 'word' }" />
       <el-select :model-value="filter.label ? filter.label.split(',') : []" multiple collapse-tags clearable filterable placeholder="标签" aria-label="标签"
         @update:model-value="(names: string[]) => { filter.label = names.join(',') }" :options="optionsOf(labels.data.value)" />
-      <el-tag v-if="filter.person" closable @close="filter.person = undefined">只看一人参与的</el-tag>
-      <el-tag v-if="filter.late" closable @close="filter.late = undefined">只看逾期的</el-tag>
+      <el-tag v-if="filter.person" closable @close="filter.person = undefined">按参与人筛选</el-tag>
+      <el-tag v-if="filter.late" closable @close="filter.late = undefined">仅看逾期案件</el-tag>
       <template v-if="session.may('handleTasks') && !filter.underway">
         <el-button text @click="isLabelOpen = true">存为标签</el-button>
-        <RequestForm v-model:open="isLabelOpen" path="/api/case-labels" title="存为标签" verb="保存" next="符合条件的案件自动带上标签，不再符合的自动移除。"
+        <RequestForm v-model:open="isLabelOpen" path="/api/case-labels" title="存为标签" verb="保存" next="符合条件的案件自动添加标签，不再符合时自动移除。"
           v-bind="buildLabelForm({ ...filter, state })" @done="labels.reload()" />
       </template>
     </template>

@@ -25,7 +25,7 @@ const provenCount = computed(() => props.file.elements.filter(one => one.evidenc
 
 <template>
   <section class="card materials" aria-label="已有材料">
-    <h2 class="inset">已有材料 <small>不用再填</small></h2>
+    <h2 class="inset">已有材料 <small>已自动带入</small></h2>
     <div class="block">
       <h3>
         当事人

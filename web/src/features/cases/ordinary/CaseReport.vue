@@ -27,11 +27,11 @@ const outcome = computed(() => (props.file.draft || props.file.revoked ? undefin
   <section class="card report" aria-label="案情">
     <h2>
       {{ hasReport ? '调查报告' : '案情' }}
-      <small v-if="file.draft">已按材料起草；点蓝底的字看出处</small>
-      <RouterLink v-if="paper" class="beside-heading at-end" :to="`/papers/${paper.id}`">看原件 ›</RouterLink>
+      <small v-if="file.draft">已根据材料起草；点击蓝底文字查看出处</small>
+      <RouterLink v-if="paper" class="beside-heading at-end" :to="`/papers/${paper.id}`">查看原件 ›</RouterLink>
     </h2>
     <div class="text">
-      <p v-if="paper?.outdated" class="changed">报告提交后监测结果有变化。下面的事实和证据取自现在的案卷，提交时的内容请看原件。</p>
+      <p v-if="paper?.outdated" class="changed">报告提交后监测结果有变化。以下事实和证据取自当前案卷，提交时的内容请查看原件。</p>
       <ReportPart v-if="hasReport" :file="file" part="course" title="调查经过" :writes="canWrite" />
       <h3>{{ hasReport ? '查明的事实和证据' : '事实' }}<button v-if="editFacts" type="button" class="as-link" aria-label="修改事实"
         @click="emit('take', editFacts)">修改</button></h3>
@@ -54,7 +54,7 @@ const outcome = computed(() => (props.file.draft || props.file.revoked ? undefin
           {{ prefixOf(number) }}法定 {{ rangeText(law!.chosen, law!.counted) }}{{ assessment?.tableTitle ? ` · ${plainText(assessment.tableTitle)}` : '' }}
         </p>
         <p v-if="assessment">{{ plainText(assessment.paragraph ?? assessment.reason) }} <b>{{ yuan(assessment.confirmed) }}</b></p>
-        <p v-else-if="file.draft">还没有裁量。</p>
+        <p v-else-if="file.draft">尚未裁量。</p>
       </template>
     </div>
   </section>

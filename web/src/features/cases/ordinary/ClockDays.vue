@@ -17,7 +17,7 @@ const maxCount = computed(() => Math.max(1, ...(load.data.value ?? []).map(day =
 </script>
 
 <template>
-  <div class="days" role="group" aria-label="今后四周每天届满的期限">
+  <div class="days" role="group" aria-label="今后四周每日届满的期限">
     <button v-for="(day, at) in load.data.value" :key="day.on" type="button" :class="{ rest: !day.workday, near: at <= 3 }" :aria-pressed="day.on === chosen"
       :aria-label="`${dayText(day.on)}届满 ${day.count} 项`" @click="emit('choose', day.on === chosen ? '' : day.on)">
       <b>{{ day.count || '' }}</b><i :style="{ height: `${day.count / maxCount * 40}px` }" />

@@ -20,7 +20,7 @@ const sides = { agency: '本机关', party: '当事人', outside: '其他机关'
 <template>
   <ListPage name="clocks" path="/api/clocks" :states="tabs" :row-path="row => row.path" search-for="案由、文号、期限"
     :shows="['title', 'name', 'due', 'whose', 'start', 'onExpiry']" :looks="{ due: { minWidth: 270 } }"
-    :empty="{ title: '没有正在计算的期限', detail: '立案、送达、查封等步骤办理后，期限在这里开始计算。' }">
+    :empty="{ title: '暂无正在计算的期限', detail: '立案、送达、查封等步骤办理后，期限在此开始计算。' }">
     <template #filters="{ filter }">
       <el-select v-model="filter.side" clearable placeholder="期限主体" aria-label="期限主体" :options="optionsOf(sides)" />
       <el-select v-model="filter.key" clearable filterable placeholder="期限事项" aria-label="期限事项"

@@ -11,7 +11,7 @@ defineEmits<{ act: [next: NextAction, id: string] }>()
 <template>
   <p v-if="evidence.length === 0" class="hint">暂无证据。现场检查笔录、照片、样品的监测报告和自动监测判定在立案时自动转入。</p>
   <table v-else class="evidence ruled">
-    <thead><tr><th scope="col">序号</th><th scope="col">名称</th><th scope="col">种类</th><th scope="col">日期、制作或者提供人</th><th scope="col">证明内容</th></tr></thead>
+    <thead><tr><th scope="col">序号</th><th scope="col">名称</th><th scope="col">种类</th><th scope="col">日期、制作或提供人</th><th scope="col">证明内容</th></tr></thead>
     <tbody>
       <tr v-for="one in evidence" :key="one.evidence.id">
         <td class="number">{{ one.evidence.ordinal }}</td>

@@ -7,7 +7,7 @@ import { plainText } from '@/ui/format'
 /** Shown beside the filing proposal: what the case file will lack, which step each gap blocks, and what the file already has. */
 const props = defineProps<{ outlook: Schemas['PreviewFilingOutlook'] }>()
 const groups = computed(() => [
-  { step: '交调查报告前：补上，或者写明理由', gaps: props.outlook.beforeReport }, { step: '事先告知前：必须补上', gaps: props.outlook.beforeNotice },
+  { step: '提交调查报告前须补充或说明理由', gaps: props.outlook.beforeReport }, { step: '事先告知前须补充', gaps: props.outlook.beforeNotice },
 ].filter(group => group.gaps.length))
 const count = computed(() => props.outlook.beforeReport.length + props.outlook.beforeNotice.length)
 
@@ -20,15 +20,15 @@ function goTo(field: string, from: Event) {
 
 <template>
   <section aria-label="案卷缺项">
-    <h2 v-if="count">案卷<em>还缺 {{ count }} 项</em> <small>不影响现在立案</small></h2>
+    <h2 v-if="count">案卷<em>尚缺 {{ count }} 项</em> <small>不影响本次立案</small></h2>
     <template v-for="{ step, gaps } in groups" :key="step">
       <h3>{{ step }}</h3>
       <p v-for="(gap, at) in gaps" :key="at" class="gap">
         <span><b>{{ plainText(gap.what) }}</b><small>{{ gap.how }}</small></span>
-        <button v-if="gap.field" type="button" class="as-link" @click="goTo(gap.field, $event)">去填 ›</button>
+        <button v-if="gap.field" type="button" class="as-link" @click="goTo(gap.field, $event)">去填写 ›</button>
       </p>
     </template>
-    <h2>已经有的</h2>
+    <h2>已有材料</h2>
     <p class="has">
       <template v-for="(item, at) in outlook.has" :key="at">
         <RouterLink v-if="item.path" :to="item.path">{{ plainText(item.name) }}</RouterLink>

@@ -16,7 +16,7 @@ const findings = defineModel<Schemas['ArgumentFinding'][]>({ required: true })
       <el-radio-group :model-value="answerWord(finding)" :aria-label="`第${at + 1}条是否采纳`"
         @update:model-value="word => Object.assign(finding, answers[String(word)])" :options="optionsOf(Object.keys(answers))" />
       <el-input v-model="finding.reason" type="textarea" :rows="2" :aria-label="`第${at + 1}条的理由`"
-        :placeholder="finding.partly ? '采纳哪一部分、不采纳哪一部分，以及各自的理由' : '采纳或者不采纳的理由'" />
+        :placeholder="finding.partly ? '采纳和不采纳的部分及各自理由' : '采纳或不采纳的理由'" />
       <DraftButton v-if="caseId" v-model="finding.reason" :label="`${answerWord(finding)}的理由`"
         :of="{ caseId, field: 'finding', argument: finding.argument, accepted: finding.accepted, partly: finding.partly }" />
     </div>

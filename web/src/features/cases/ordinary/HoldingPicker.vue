@@ -13,7 +13,7 @@ const load = useLoad(() => get(`/api/cases/${props.caseId}/holdings`))
 <template>
   <LoadState :load="load">
     <template #default="{ data: holdings }">
-      <p v-if="!holdings.length" :id="id" class="hint">没有还未入卷的笔录、样品、投诉、许可证或者以前的决定。</p>
+      <p v-if="!holdings.length" :id="id" class="hint">暂无待入卷的笔录、样品、投诉、许可证或历史决定。</p>
       <el-checkbox-group v-else :id="id" v-model="ticked" class="holdings">
         <div v-for="one in holdings" :key="one.id">
           <el-checkbox :value="one.id">{{ dayText(one.on) }} {{ plainText(one.title) }}</el-checkbox>

@@ -10,7 +10,7 @@ const canFix = useSession().may('managePeople')
 
 <template>
   <section v-if="steps.length" class="card demands" aria-label="后续程序的要求">
-    <h2 class="inset">后续程序的要求 <small>现在就可以准备</small></h2>
+    <h2 class="inset">后续程序的要求 <small>可提前准备</small></h2>
     <div v-for="one in steps" :key="one.title" :class="{ lacks: one.lacks }">
       <h3>{{ one.title }}<small :title="one.basis ?? undefined">{{ !one.basis ? '提醒' : one.basis === '本局规定' ? one.basis : '法定' }}</small></h3>
       <p class="muted">{{ plainText(one.says) }} <RouterLink v-if="one.path && canFix" :to="one.path">去补全 ›</RouterLink></p>

@@ -34,7 +34,7 @@ const forms: Record<string, () => FormOptions & { title: string }> = {
   }),
   waive: () => ({
     title: '放弃陈述申辩', path: `${base}/waiver`, overrides: { hearing: tick, confirmed: waiverField('陈述申辩'), fileId: null }, order: ['hearing'],
-    next: '放弃后办案机关可以不再等待期满即作出决定。',
+    next: '放弃后办案机关可不再等待期满即作出决定。',
   }),
   waiveHearing: () => ({
     title: '放弃听证', path: `${base}/waiver`, overrides: { hearing: null, confirmed: waiverField('听证'), fileId: null }, more: () => ({ hearing: true }),
@@ -45,21 +45,21 @@ const forms: Record<string, () => FormOptions & { title: string }> = {
     next: '撤回后听证不再举行，也不能再申请；陈述申辩不受影响。',
   }),
   recuse: () => ({
-    title: '申请回避', path: `${base}/request-recusal`, overrides: { name: among(load.data.value?.mayRecuse ?? []), own: null }, next: '由机关负责人决定并书面通知您；决定以前不停止调查。',
+    title: '申请回避', path: `${base}/request-recusal`, overrides: { name: among(load.data.value?.mayRecuse ?? []), own: null }, next: '由机关负责人决定并书面通知您；决定前不停止调查。',
   }),
   correction: () => ({
     title: '报告改正情况', path: `${base}/report-correction`, overrides: { on: null }, next: '办案机关复查时将核对报告的内容。',
   }),
   agent: () => ({
-    title: '委托听证代理人', path: `${base}/name-agent`, next: '可以委托一至二人，每次登记一人。',
-    overrides: { replaces: { ...among(load.data.value?.defence?.agents.map(one => one.name) ?? []), hint: '更换代理人的选择。' } },
+    title: '委托听证代理人', path: `${base}/name-agent`, next: '可委托一至二人，每次登记一人。',
+    overrides: { replaces: { ...among(load.data.value?.defence?.agents.map(one => one.name) ?? []), hint: '更换代理人时选择。' } },
   }),
   confirm: () => ({
     title: '确认送达方式', path: `${base}/confirm-online`, overrides: { agrees: { kind: 'radio', choices: { yes: '同意', no: '不同意' } } },
     more: ({ agrees }) => ({ agrees: agrees === 'yes' }), next: '提交即签订送达地址确认书。',
     about: [
-      ['告知事项', '请如实提供确切的送达地址；地址、收件人或者电话变更的，请及时重新确认。'],
-      ['网上送达', '同意的，本案文书（包括行政处罚决定书）送到本账号，到达之日就是送达日期，不论是否打开。可以不同意，也可以随时改为不同意。'],
+      ['告知事项', '请如实提供确切的送达地址；如地址、收件人或电话变更，请及时重新确认。'],
+      ['网上送达', '同意后，本案文书（包括行政处罚决定书）将送达本账号，到达之日即为送达日期，不论是否打开。您可以不同意，也可随时撤回同意。'],
     ],
   }),
   ask: () => ({
@@ -118,7 +118,7 @@ function openForm(key: string) {
             <div v-if="file.notice && !file.decision">
               <dt>拟处罚</dt>
               <dd>
-                {{ file.notice.penalty }}（{{ dayText(file.notice.receivedOn) }} 收到告知书{{ file.mayAskHearing ? '，可以要求听证' : '' }}）
+                {{ file.notice.penalty }}（{{ dayText(file.notice.receivedOn) }} 收到告知书{{ file.mayAskHearing ? '，可要求听证' : '' }}）
                 <p v-for="part in file.notice.parts" :key="part">{{ part }}</p>
               </dd>
             </div>
@@ -156,7 +156,7 @@ function openForm(key: string) {
                 }}{{ file.debt.expected < file.debt.principal ? `本期罚款 ${yuan(file.debt.expected)}；共` : '；' }}待缴 {{ yuan(file.debt.total) }}
               </dd>
             </div>
-            <div v-if="demand"><dt>催告</dt><dd>最迟 {{ demand.dueOn ?? demand.notBefore }} 履行；逾期的，办案机关可以申请法院强制执行</dd></div>
+            <div v-if="demand"><dt>催告</dt><dd>最迟 {{ demand.dueOn ?? demand.notBefore }} 履行；如逾期，办案机关可申请法院强制执行</dd></div>
             <div v-if="file.court.length"><dt>法院</dt><dd><p v-for="said in file.court" :key="said">{{ plainText(said) }}</p></dd></div>
             <div v-if="file.papers.some(paper => ['DOC30', 'DOC34', 'DOC35'].includes(paper.code))">
               <dt>措施</dt><dd><RouterLink :to="`/my-cases/${file.id}/measures`">查封扣押和限产停产：申请解除、备案整改情况</RouterLink></dd>

@@ -36,7 +36,7 @@ const hint = (offer: Offer) => (props.choices ? hintOf(offer, props.file, props.
       <PrintForService :offer="steps.first" />
     </div>
     <p v-else-if="!sideTracks[0]?.mine && !(done && goal)" class="first">
-      {{ goal || sideTracks.length ? `现在没有等您办理的步骤。${goal ? thenOf(goal, file) : ''}` : `本案${file.stateWord}，不再办理。` }}
+      {{ goal || sideTracks.length ? `暂无待您办理的步骤。${goal ? thenOf(goal, file) : ''}` : `本案${file.stateWord}，不再办理。` }}
     </p>
     <p v-if="goal?.warning" class="goal caution" role="alert">{{ plainText(goal.warning) }}</p>
     <ul v-if="sideTracks.length" class="goal beside" aria-label="配套措施、移送和救济的下一步">
@@ -49,7 +49,7 @@ const hint = (offer: Offer) => (props.choices ? hintOf(offer, props.file, props.
     <div v-if="pendingGoal" class="goal">
       <h3>{{ pendingGoal.word }} <small>由{{ namesOf(pendingGoal.by, file) }}办理</small></h3>
       <template v-if="pendingGoal.lacks.length">
-        <b class="caution">还缺 {{ pendingGoal.lacks.length }} 项</b>
+        <b class="caution">尚缺 {{ pendingGoal.lacks.length }} 项</b>
         <ul>
           <li v-for="lack in pendingGoal.lacks" :key="lack.what">
             <i aria-hidden="true">×</i><p>{{ plainText(lack.what) }}<small v-if="lack.why">{{ lack.why }}</small>
@@ -63,7 +63,7 @@ const hint = (offer: Offer) => (props.choices ? hintOf(offer, props.file, props.
       <p v-else-if="!pendingGoal.warning" class="in-order">条件已齐</p>
     </div>
     <div v-if="steps.later.length" class="goal">
-      <h3>暂不能办</h3>
+      <h3>暂不能办理</h3>
       <ul>
         <li v-for="one in steps.later" :key="one.key" class="later">
           <b>{{ one.word }}</b> {{ one.blocked }} <RouterLink v-if="one.mendPath" :to="one.mendPath">去补全 ›</RouterLink>
@@ -73,7 +73,7 @@ const hint = (offer: Offer) => (props.choices ? hintOf(offer, props.file, props.
   </section>
   <LaterSteps :steps="file.later" />
   <section v-if="otherOffers.length" class="card acts in-row-wide inset small-text" aria-label="其他操作">
-    <span class="hint">也可以</span>
+    <span class="hint">也可办理</span>
     <button v-for="one in otherOffers" :key="one.key" type="button" class="as-link" :title="hint(one)" @click="emit('take', one)">{{ one.word }}</button>
   </section>
 </template>

@@ -36,7 +36,7 @@ const print = () => window.print()
     <template #default="{ data: paper }">
       <div class="tools no-print">
         <span class="hint grow">
-          {{ paper.issuedByName }} {{ dayText(paper.printedOn) }} 制作 · 摘要
+          {{ paper.issuedByName }} {{ dayText(paper.printedOn) }} 制作 · 校验值
           <span class="code" :title="paper.docxSha256">{{ paper.docxSha256.slice(0, 16) }}</span>
         </span>
         <StampState :stamp="stamps.of(paper.id)" @asked="stamps.reload()" />
@@ -54,7 +54,7 @@ const print = () => window.print()
       </div>
       <p v-if="paper.cancelledReason" class="box-refused fault gap-below">本文书已作废：{{ paper.cancelledReason }}</p>
       <p v-else-if="paper.stampedWith" class="hint no-print gap-below">已加盖“{{ paper.stampedWith }}”。印章在 PDF 和 OFD 文件中；本页和 Word 文档不带印章。</p>
-      <p v-else-if="paper.forParty" class="hint no-print gap-below">本文书没有加盖电子印章，下载和打印的都不带印章。</p>
+      <p v-else-if="paper.forParty" class="hint no-print gap-below">本文书未加盖电子印章，下载和打印的文件均不带印章。</p>
       <p v-if="paper.corrects" class="near box-caution gap-below">
         本补正书补正的文书：<RouterLink :to="paperPath(paper.corrects.id)">{{ paper.corrects.title }} {{ paper.corrects.number }}</RouterLink>
       </p>

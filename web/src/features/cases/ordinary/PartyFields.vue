@@ -21,11 +21,11 @@ const isTrader = computed(() => party.value.form === 'individualBusiness')
 const isPerson = computed(() => party.value.form === 'naturalPerson')
 const hint = computed(() => {
   const proposed = formProposed(party.value)
-  if (proposed && proposed !== party.value.form) return `从信用代码看像是${partyWords[proposed].word}，请对照营业执照选定。`
-  if (!words.value) return '请对照营业执照或者身份证选定。类别决定听证门槛、可用的档次和文书写法。'
+  if (proposed && proposed !== party.value.form) return `根据信用代码推测为${partyWords[proposed].word}，请对照营业执照选定。`
+  if (!words.value) return '请对照营业执照或身份证选定。类别决定听证门槛、可用的档次和文书写法。'
   return `${words.value.what}。听证门槛按${isTrader.value || isPerson.value ? '公民' : '法人或者其他组织'}的数额。`
 })
-const laterHint = computed(() => complete ? '' : '文书须载明，请尽早补上')
+const laterHint = computed(() => complete ? '' : '文书须载明，请尽早补充')
 
 const takeLicence = (licence: Licence) => Object.assign(party.value, Object.fromEntries(Object.entries(licence).filter(([, value]) => value)))
 
@@ -42,8 +42,8 @@ function copyOnSite() {
         <el-radio-button v-for="(one, form) in partyWords" :key="form" :value="form">{{ one.word }}</el-radio-button>
       </el-radio-group>
     </FormField>
-    <FormField v-slot="{ id }" :field="`${at}name`" :label="words?.name ?? '名称或者姓名'" :required="!isTrader">
-      <el-input :id="id" v-model="party.name" maxlength="100" :placeholder="isTrader ? '没有字号的不填' : ''" />
+    <FormField v-slot="{ id }" :field="`${at}name`" :label="words?.name ?? '名称或姓名'" :required="!isTrader">
+      <el-input :id="id" v-model="party.name" maxlength="100" :placeholder="isTrader ? '无字号时不填' : ''" />
     </FormField>
     <FormField v-if="!isPerson" v-slot="{ id }" :field="`${at}creditCode`" label="统一社会信用代码">
       <el-input :id="id" v-model="party.creditCode" maxlength="30" />
@@ -55,7 +55,7 @@ function copyOnSite() {
       <el-input :id="id" v-model="party.idNumber" maxlength="30" :placeholder="laterHint" />
     </FormField>
     <p v-if="onSite && (isPerson || isTrader) && !party.idNumber" class="whole">
-      <el-button link type="primary" @click="copyOnSite()">{{ isPerson ? '当事人' : '经营者' }}就是笔录中的现场负责人{{ onSite.name }}</el-button>
+      <el-button link type="primary" @click="copyOnSite()">{{ isPerson ? '当事人' : '经营者' }}即笔录中的现场负责人{{ onSite.name }}</el-button>
     </p>
     <template v-if="words">
       <FormField v-slot="{ id }" :field="`${at}address`" :label="words.address" :required="complete">

@@ -13,7 +13,7 @@ const load = useLoad(() => get('/api/cases', { person: props.person, size: 5 }),
 </script>
 
 <template>
-  <p v-if="!canRead" class="hint">您的岗位不查看案件。</p>
+  <p v-if="!canRead" class="hint">当前岗位无权查看案件。</p>
   <LoadState v-else v-slot="{ data }" :load="load">
     <p v-for="one in data.items" :key="one.id" class="line">
       <span>{{ factText(one.filedOn ?? '未立案') }}</span><RouterLink :to="`/cases/${one.id}`">{{ plainText(one.title) }}</RouterLink>

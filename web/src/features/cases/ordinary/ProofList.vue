@@ -10,7 +10,7 @@ defineProps<{ elements: readonly Schemas['ElementProof'][] }>()
 <template>
   <ul class="proofs unmarked small-text">
     <li v-for="{ element, items } in elements" :key="element.id">
-      <el-icon :class="{ lacks: !items.length }" :aria-label="items.length ? '有证据' : '没有证据'"><Check v-if="items.length" /><Close v-else /></el-icon>
+      <el-icon :class="{ lacks: !items.length }" :aria-label="items.length ? '有证据' : '暂无证据'"><Check v-if="items.length" /><Close v-else /></el-icon>
       <b>{{ element.name }}</b>
       <span class="items">
         <template v-for="(item, at) in items" :key="at">

@@ -130,10 +130,10 @@ const fault = (text?: string | false) => (text ? [text] : undefined)
 const check = (now: Model) => ({
   ...partyFaults(now.party), facts: fault(!now.facts.trim() && '请填写案情'), actTo: fault(!(now.actFrom && now.actTo) && '请填写起止日期'),
   causeCode: fault(pickFault(now.cause)), ...personsClause.value ? responsibleFaults(now.responsible) : {},
-  'responsible.whyNot': fault(lacksPersons.value && !now.personsUnknown && !now.responsible.whyNot.trim() && '条文规定应当处罚责任人员，不立案的请写明理由'),
-  anotherAct: fault(doubles.value.length > 0 && !now.anotherAct.trim() && '是同一行为的不能再立案；是另一行为的，请写明理由'),
+  'responsible.whyNot': fault(lacksPersons.value && !now.personsUnknown && !now.responsible.whyNot.trim() && '条文规定应当处罚责任人员，如不立案，请填写理由'),
+  anotherAct: fault(doubles.value.length > 0 && !now.anotherAct.trim() && '如为同一行为，不得再次立案；如为另一行为，请填写理由'),
   secondOfficerId: fault((load.data.value?.officers.length ?? 0) < 2 && !now.second && '请选择另一名承办人'),
-  reason: fault(!now.reason.trim() && '请写明立案理由'), conditions: fault(!Object.values(now.conditions).every(Boolean) && '立案须同时具备四项条件，请逐项确认'),
+  reason: fault(!now.reason.trim() && '请填写立案理由'), conditions: fault(!Object.values(now.conditions).every(Boolean) && '立案须同时具备四项条件，请逐项确认'),
 })
 /** The server has found that the act lies outside the agency's area. */
 const isOutside = ref(false)
@@ -165,7 +165,7 @@ async function save() {
       </header>
       <div class="filing" @input.capture="markTouched" @change.capture="markTouched" @pointerdown.capture="markTouched">
         <FormPage :key="formKey" v-model="model" name="" :save="save" :check="check" :verb="caseCount > 1 ? `提请立案（${caseCount} 件）` : '提请立案'"
-          :next="outlook.data.value?.toUnitHead ? '先送承办机构负责人签意见，再送局领导审批。' : '送局领导审批。'" @cancel="page.close()">
+          :next="outlook.data.value?.toUnitHead ? '先送承办机构负责人签署意见，再送局领导审批。' : '送局领导审批。'" @cancel="page.close()">
           <div class="card main">
             <section>
               <h2>当事人</h2>
@@ -182,7 +182,7 @@ async function save() {
                 <FieldOrigin v-if="draft.sources.facts && model.facts === draft.facts" :origin="`案情和日期取自${draft.sources.facts}。`" />
                 <FormField v-slot="{ id }" class="bare" field="facts" label="案情">
                   <el-input :id="id" v-model="model.facts" type="textarea" :autosize="{ minRows: 2, maxRows: 10 }"
-                    placeholder="必填。请写明已经核实的时间、地点和行为，不要照抄举报或者网格员上报的内容。" />
+                    placeholder="必填。请填写已核实的时间、地点和行为，请勿照抄举报或网格员上报的内容。" />
                 </FormField>
                 <div class="line">
                   <FormField v-slot="{ id }" field="actTo" label="违法行为起止">
@@ -195,7 +195,7 @@ async function save() {
                     <el-select :id="id" v-model="model.harm"><el-option v-for="(word, key) in harms" :key="key" :value="key" :label="word" /></el-select>
                   </FormField>
                 </div>
-                <p v-for="(said, at) in draft.saidOfDays" :key="at" class="hint">定起始日请参看询问笔录，{{ plainText(said) }}</p>
+                <p v-for="(said, at) in draft.saidOfDays" :key="at" class="hint">确定起始日请参考询问笔录，{{ plainText(said) }}</p>
               </div>
             </section>
             <section>
@@ -216,7 +216,7 @@ async function save() {
                   {{ plainText(one.said) }} <RouterLink v-if="one.path" :to="one.path">打开 ›</RouterLink>
                 </p>
                 <FormField v-slot="{ id }" field="anotherAct" label="不是同一违法行为的理由" required
-                  hint="同一违法行为不得给予两次以上罚款（行政处罚法第二十九条）。写明地点、设施或者时段有什么不同；写入立案审批表。">
+                  hint="同一违法行为不得给予两次以上罚款（行政处罚法第二十九条）。请说明地点、设施或时段的区别，内容将写入立案审批表。">
                   <el-input :id="id" v-model="model.anotherAct" type="textarea" :rows="2" maxlength="500" />
                 </FormField>
               </div>
@@ -226,16 +226,16 @@ async function save() {
               <div>
                 <ResponsibleFields v-model="model.responsible" :said="personsClause" :ordered="mustFinePersons && !model.personsUnknown"
                   :representative="model.party.form === 'individualBusiness' ? '' : model.party.representative" />
-                <el-checkbox v-if="lacksPersons" v-model="model.personsUnknown">尚未查清是谁，调查中再立案</el-checkbox>
+                <el-checkbox v-if="lacksPersons" v-model="model.personsUnknown">责任人员尚未查清，调查中再立案</el-checkbox>
               </div>
             </section>
             <section>
               <h2>办理</h2>
               <div>
-                <FormField v-slot="{ id }" field="reason" label="立案理由" required hint="已按案卷拟好，可以修改。">
+                <FormField v-slot="{ id }" field="reason" label="立案理由" required hint="已按案卷起草，可修改。">
                   <el-input :id="id" v-model="model.reason" type="textarea" :autosize="{ minRows: 2, maxRows: 6 }" />
                 </FormField>
-                <FormField v-if="!draft.inspectionId" v-slot="{ id }" field="evidenceFileIds" label="初步证据材料" hint="线索没有检查笔录、监测数据或附件时须上传。">
+                <FormField v-if="!draft.inspectionId" v-slot="{ id }" field="evidenceFileIds" label="初步证据材料" hint="线索无检查笔录、监测数据或附件时须上传。">
                   <FileUpload :id="id" v-model="model.files" />
                 </FormField>
                 <FormField v-if="isOutside || model.jurisdiction" v-slot="{ id }" field="jurisdiction" label="本机关管辖的依据" required
@@ -243,11 +243,11 @@ async function save() {
                   <el-input :id="id" v-model="model.jurisdiction" maxlength="200" />
                 </FormField>
                 <FormField v-if="draft.officers.length < 2" v-slot="{ id }" field="secondOfficerId" label="另一名承办人" required>
-                  <el-select :id="id" v-model="model.second" filterable placeholder="有执法证的人员">
+                  <el-select :id="id" v-model="model.second" filterable placeholder="持证执法人员">
                     <el-option v-for="one in people" :key="one.id" :value="one.id" :label="`${one.name}（${one.organisation}）`" />
                   </el-select>
                 </FormField>
-                <FormField v-if="draft.branch" field="ownName" label="办案机关" hint="文书以它的名义作出。派出机构可以以自己的名义处罚（生态环境法典第五十三条）。">
+                <FormField v-if="draft.branch" field="ownName" label="办案机关" hint="文书以该机关名义作出。派出机构可以自己的名义处罚（生态环境法典第五十三条）。">
                   <el-radio-group v-model="model.ownName" aria-label="办案机关">
                     <el-radio-button :value="false">{{ draft.agency?.name ?? '未登记' }}</el-radio-button>
                     <el-radio-button :value="true">{{ draft.branch.shortName }}</el-radio-button>

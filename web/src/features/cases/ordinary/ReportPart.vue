@@ -15,7 +15,8 @@ const current = computed(() => reportPart(props.file, props.part))
     {{ title }}
     <template v-if="file.draft && writes">
       <button v-if="current.own" type="button" class="as-link" @click="redraft(file, part)">按材料重新起草</button>
-      <button type="button" class="as-link" :aria-label="`${editing ? '改好了' : '修改'}${title}`" @click="editing = !editing">{{ editing ? '改好了' : '修改' }}</button>
+      <button type="button" class="as-link" :aria-label="`${editing ? '完成修改' : '修改'}${title}`" @click="editing = !editing">{{ editing ? '完成修改'
+        : '修改' }}</button>
     </template>
   </h3>
   <p v-if="!file.draft">{{ plainText(file.case.report?.[part] ?? '') }}</p>
@@ -28,5 +29,5 @@ const current = computed(() => reportPart(props.file, props.part))
     </template>
   </p>
   <p v-else class="hint">选定法律依据后起草。</p>
-  <p v-if="file.draft && writes && current.outdated" class="changed" role="status">案卷材料可能已有变化，您写的文字没有被改动，请核对。</p>
+  <p v-if="file.draft && writes && current.outdated" class="changed" role="status">案卷材料可能已有变化，您填写的文字未被改动，请核对。</p>
 </template>

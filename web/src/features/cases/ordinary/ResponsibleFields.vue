@@ -39,19 +39,19 @@ function togglePersons(on: unknown) {
         <el-autocomplete :id="id" v-model="one.position" :fetch-suggestions="suggestPositions" maxlength="50" />
       </FormField>
       <FormField v-slot="{ id }" :field="`${at}persons.${index}.idNumber`" label="本人身份证件号码">
-        <el-input :id="id" v-model="one.idNumber" maxlength="30" placeholder="事先告知前须补上" />
+        <el-input :id="id" v-model="one.idNumber" maxlength="30" placeholder="事先告知前须补充" />
       </FormField>
       <FormField v-slot="{ id }" :field="`${at}persons.${index}.address`" label="本人住址">
-        <el-input :id="id" v-model="one.address" maxlength="200" placeholder="事先告知前须补上" />
+        <el-input :id="id" v-model="one.address" maxlength="200" placeholder="事先告知前须补充" />
       </FormField>
-      <el-button v-if="typed.persons.length > 1" link type="danger" class="drop" @click="typed.persons.splice(index, 1)">去掉此人</el-button>
+      <el-button v-if="typed.persons.length > 1" link type="danger" class="drop" @click="typed.persons.splice(index, 1)">移除此人</el-button>
     </div>
     <div v-if="typed.persons.length" class="more in-row-wide">
-      <el-button size="small" @click="typed.persons.push(personTyped())">再加一人</el-button>
-      <el-checkbox v-if="!later" v-model="typed.alone">只对责任人员立案（单位已另案处理或者已注销）</el-checkbox>
+      <el-button size="small" @click="typed.persons.push(personTyped())">添加一人</el-button>
+      <el-checkbox v-if="!later" v-model="typed.alone">仅对责任人员立案（单位已另案处理或已注销）</el-checkbox>
     </div>
     <FormField v-else-if="ordered && !later" v-slot="{ id }" :field="`${at}whyNot`" label="不处罚责任人员的理由"
-      hint="条文规定应当处罚。尚未查清是谁的先不填，调查中再在案件页立案。">
+      hint="条文规定应当处罚。如责任人员尚未查清，可暂不填写，调查中再在案件页立案。">
       <el-input :id="id" v-model="typed.whyNot" type="textarea" :rows="2" maxlength="2000" />
     </FormField>
   </div>

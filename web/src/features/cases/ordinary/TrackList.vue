@@ -24,7 +24,7 @@ const offers = computed(() => props.file.next.filter(next => beginning.has(next.
       <el-button v-for="one in offers.filter(each => !each.blocked)" :key="one.act" size="small" @click="emit('take', one)">{{ one.word }}</el-button>
     </p>
     <details v-if="offers.some(one => one.blocked)">
-      <summary>暂不能办 {{ offers.filter(one => one.blocked).length }} 项</summary>
+      <summary>暂不能办理 {{ offers.filter(one => one.blocked).length }} 项</summary>
       <p v-for="one in offers.filter(each => each.blocked)" :key="one.act"><b>{{ one.word }}</b> {{ one.blocked }}</p>
     </details>
   </section>

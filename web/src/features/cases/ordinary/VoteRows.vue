@@ -26,7 +26,7 @@ const nameOf = (id: string) => plainText(props.heads.filter(head => head.personI
     <el-button v-for="head in absent" :key="head.personId" size="small" @click="votes = [...votes, { personId: head.personId, agrees: null, opinion: '' }]">
       ＋ {{ nameOf(head.personId) }}
     </el-button>
-    <p v-if="heads.length < 2" class="hint">名单上的负责人不足两名。请管理员在人员名单里补登副局长等其他负责人，不必开账号。</p>
+    <p v-if="heads.length < 2" class="hint">名单上的负责人不足两名。请管理员在人员名单中补登副局长等其他负责人，无需开通账号。</p>
   </div>
 </template>
 

@@ -46,7 +46,7 @@ watch([open, query], async (_, __, cleanUp) => {
       <summary>{{ one.name }} <span class="hint">{{ one.length }}</span> <b>{{ factText(one.dueOn ?? '不能确定') }}{{ one.provisional ? '（暂定）' : '' }}</b></summary>
       <ol><li v-for="(line, number) in one.why.lines" :key="number">{{ line.text }}</li></ol>
     </details>
-    <p class="hint">试算不改动任何案件。</p>
+    <p class="hint">试算不影响任何案件。</p>
   </el-dialog>
 </template>
 

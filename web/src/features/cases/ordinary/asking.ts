@@ -76,17 +76,17 @@ function knownOf({ violation, evidenceId }: Act, view: CaseFileView, choices: Ch
     returnFiling: () => ({ overrides: { reason: { label: '退回的理由' } }, about: proposal, next: '承办人修改后重新提请；立案期限照常计算。' }),
     resubmitFiling: () => ({
       ...view.daily ? { overrides: fitAll(factKeys, null) } : factsOf(violationOf(view), fitAll(factKeys, { required: true })),
-      about: [['退回的理由', it.filing.unit?.text ?? '']], next: '再送承办机构负责人签意见。',
+      about: [['退回的理由', it.filing.unit?.text ?? '']], next: '再送承办机构负责人签署意见。',
     }),
     approveFiling: () => ({ overrides: { linked }, about: persons, next: `编立案文号，制作立案审批表，${limit('decision')}办案期限开始计算。` }),
     refuseFiling: () => ({ next: '制作不予立案审批表，线索办结。' }),
     revokeFiling: () => ({ overrides: { reason: { label: '撤销立案的新情况和理由' } }, next: '制作撤销立案审批表，案件终结。' }),
-    beginInvestigation: () => ({ overrides: { noConflict: tick }, next: '开始即声明两名承办人均无应当回避的情形；有的，请先“申请回避”。' }),
+    beginInvestigation: () => ({ overrides: { noConflict: tick }, next: '开始即声明两名承办人均无应当回避的情形；如有，请先“申请回避”。' }),
     addEvidence: () => evidence(view),
     recordSampling: () => sampling(view, choices),
     reviewResultChange: () => ({
-      overrides: { reason: { label: '核对意见' } }, about: [['现在的违法事实', it.facts]],
-      next: '违法事实中还有旧数值的，请随后“认定违法事实”；已经发出的文书请补正或者作废；罚款须重新裁量。',
+      overrides: { reason: { label: '核对意见' } }, about: [['当前违法事实', it.facts]],
+      next: '如违法事实中仍有旧数值，请随后“认定违法事实”；已发出的文书请补正或作废；罚款须重新裁量。',
     }),
     reviewDecidedResults: () => ({
       overrides: { reason: { label: '复核意见' } }, next: '意见记入案卷，决定恢复公开、报送和执行。如决定不能维持，请直接撤销或变更决定。',
@@ -95,14 +95,14 @@ function knownOf({ violation, evidenceId }: Act, view: CaseFileView, choices: Ch
     recordFacts: () => factsOf(violationOf(view, violation), { facts: { draft: { caseId: it.id, field: 'facts', violation } } }, violation),
     addViolation: () => ({
       ...factsOf(),
-      next: '同一当事人的另一项违法行为：单独选定依据、裁量，与本案一并告知、决定。同一个行为违反多个条款的不是多项。',
+      next: '同一当事人的另一项违法行为：单独选定依据、裁量，与本案一并告知、决定。同一行为违反多个条款不视为多项。',
     }),
     dropViolation: () => ({
-      more: () => ({ violation }), about: [['违法行为', violationOf(view, violation).facts]], next: '它的依据、裁量和清单事项一并撤回，证据留在案卷中。',
+      more: () => ({ violation }), about: [['违法行为', violationOf(view, violation).facts]], next: '该行为的依据、裁量和清单事项一并撤回，证据保留在案卷中。',
     }),
     orderRectification: () => ({
-      overrides: { reportOn: { hint: `凭监测报告认定违法排污的填写：须在其后${limit('daily_order_after_report')}内送达` } },
-      next: `制作责令改正决定书（不是处罚）；送达后${limit('daily_reinspection')}内复查。`,
+      overrides: { reportOn: { hint: `凭监测报告认定违法排污时填写：须在其后${limit('daily_order_after_report')}内送达` } },
+      next: `制作责令改正决定书（非行政处罚）；送达后${limit('daily_reinspection')}内复查。`,
     }),
     markTradeSecret: () => ({
       overrides: {
@@ -118,7 +118,7 @@ function knownOf({ violation, evidenceId }: Act, view: CaseFileView, choices: Ch
     requestRecusal: () => {
       const acting = it.roles.filter(one => !['formerInvestigator', 'withdrawnFromHearing', 'recused'].includes(one.role)).map(one => one.name)
       const names = new Set([...acting, ...Object.values(view.staff.names).flat(), ...view.staff.voters.map(one => one.name), ...view.askedOnSite])
-      return { overrides: { name: among([...names]), own: tick }, next: '送负责人决定；决定以前不停止调查。' }
+      return { overrides: { name: among([...names]), own: tick }, next: '送负责人决定；决定前不停止调查。' }
     },
     decideRecusal: () => {
       const recusal = view.recusal!
@@ -150,9 +150,9 @@ function knownOf({ violation, evidenceId }: Act, view: CaseFileView, choices: Ch
     }),
     passReview: () => ({ overrides: { items: { ticksOf: `${it.id}/pass-review` } }, next: '制作案件审查意见表。' }),
     returnToInvestigation: () => it.state === 'legalReview'
-      ? { overrides: { disagrees: tick }, next: '制作法制审核意见书，案件回到调查阶段；再次审核通过以前不能作出处罚决定。' }
+      ? { overrides: { disagrees: tick }, next: '制作法制审核意见书，案件回到调查阶段；再次审核通过前不能作出处罚决定。' }
       : { next: '回到调查阶段，审查、告知等后续步骤须重新办理；此前的申辩和听证仍然有效。' },
-    issueNotice: () => ({ next: '按审查通过的调查报告制作事先告知书，达到听证门槛的一并告知听证权利；请随后登记送达。' }),
+    issueNotice: () => ({ next: '按审查通过的调查报告制作事先告知书，达到听证标准时一并告知听证权利；请随后登记送达。' }),
     recordStatement: () => ({ order: ['on'] }),
     waiveStatement: () => ({
       overrides: { fileId: { required: true }, hearing: { ...tick, when: () => !onlyHearingLeft(it.defence), empty: true }, confirmed: tick },
@@ -168,7 +168,7 @@ function knownOf({ violation, evidenceId }: Act, view: CaseFileView, choices: Ch
     noticeHearing: () => ({
       overrides: {
         at: { hint: `须在${limit('hearing_notify')}前送达通知。` }, secretReason: { when: ({ secret }) => !!secret },
-        chairId: { ...chairs.length ? { ...oneOf(chairs), picks: undefined } : {}, hint: '不得是本案调查人员；须有法制审核岗位，才能登记听证笔录。' },
+        chairId: { ...chairs.length ? { ...oneOf(chairs), picks: undefined } : {}, hint: '不得为本案调查人员；须有法制审核岗位，方可登记听证笔录。' },
       },
       order: ['at', 'place', 'chairId', 'assessorIds'], next: '制作听证通知书；听证期间不计入办案期限。',
     }),
@@ -177,7 +177,7 @@ function knownOf({ violation, evidenceId }: Act, view: CaseFileView, choices: Ch
         partyAbsent: tick, partyLeft: tick, evidenceExamined: { ...tick, required: true, when: ({ partyAbsent, partyLeft }) => !partyAbsent && !partyLeft },
       },
       order: ['partyAbsent', 'partyLeft', 'evidenceExamined'],
-      about: [['代理人', it.defence?.agents?.map(one => one.name).join('、') || '未登记。有代理人到场的，请承办人先“登记听证代理人”，再登记笔录。']],
+      about: [['代理人', it.defence?.agents?.map(one => one.name).join('、') || '未登记。如有代理人到场，请承办人先“登记听证代理人”，再登记笔录。']],
     }),
     answerStatement: () => ({
       initial: { findings: firstFinding() }, overrides: { findings: { control: findings('findings', it.id) } },
@@ -197,7 +197,7 @@ function knownOf({ violation, evidenceId }: Act, view: CaseFileView, choices: Ch
         ],
       }
     },
-    submitToDiscussion: () => ({ next: '须经集体讨论的案件不用提请，负责人会收到待办。' }),
+    submitToDiscussion: () => ({ next: '须经集体讨论的案件无需提请，负责人会收到待办。' }),
     discuss: () => ({ overrides: { votes: votesField }, order: ['on', 'place', 'votes', 'attending'], wide: true, next: '制作集体讨论笔录。' }),
     decide: () => ({ ...decision(view), next: `编决定书文号，制作决定书；${limit('service')}内送达，${limit('disclosure')}内公开。` }),
     reportNoViolation: () => ({ next: `制作调查报告，送${namesOf('案件审查人员', view)}审查；无需选定依据和裁量。` }),
@@ -208,10 +208,10 @@ function knownOf({ violation, evidenceId }: Act, view: CaseFileView, choices: Ch
       },
       order: ['ground', 'basis'], next: '制作不予行政处罚决定书。',
     }),
-    requestExtension: () => ({ next: `送负责人审批；批准后办案期限延长${extraTime}，原届满日留在期限表中。` }),
+    requestExtension: () => ({ next: `送负责人审批；批准后办案期限延长${extraTime}，原届满日保留在期限表中。` }),
     extendDecision: () => {
       const reason = it.extension?.answer === null ? { hint: `${it.extension.byName} ${it.extension.on} 申请：${it.extension.reason}` } : {}
-      if (extensionCount !== 1) return { overrides: { reason, ...fitAll([...meetingKeys, 'attending'], null) }, next: `延长${extraTime}，原届满日留在期限表中。` }
+      if (extensionCount !== 1) return { overrides: { reason, ...fitAll([...meetingKeys, 'attending'], null) }, next: `延长${extraTime}，原届满日保留在期限表中。` }
       return {
         overrides: { reason, ...fitAll(meetingKeys, { required: true }), votes: votesField },
         next: `第二次延长须经负责人集体讨论，制作集体讨论笔录；最长${choices.limits.decision?.longest}。`,
@@ -220,11 +220,11 @@ function knownOf({ violation, evidenceId }: Act, view: CaseFileView, choices: Ch
     recordPayment: () => payment(it.id, debt),
     demand: () => ({
       next: view.courtBy && view.courtBy < today()
-        ? '制作催告书。申请强制执行的期限已过，催告不会使它重新起算。'
-        : `制作催告书；送达${limit('demand')}后仍不履行的，可以申请强制执行。`,
+        ? '制作催告书。申请强制执行的期限已过，催告不会使期限重新起算。'
+        : `制作催告书；如送达${limit('demand')}后仍不履行，可申请强制执行。`,
     }),
     applyToCourt: () => ({ next: '制作强制执行申请书。' }),
     proposeClosing: () => ({ overrides: { ground: among(view.closingGrounds) } }),
-    close: () => ({ next: '制作结案审批表，案件办结；已经反馈的检查任务随之办结。' }),
+    close: () => ({ next: '制作结案审批表，案件办结；已反馈的检查任务随之办结。' }),
   }
 }

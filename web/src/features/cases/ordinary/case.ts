@@ -75,7 +75,7 @@ export const whyOf = (clock: Clock): Why => ({
   rules: clock.ruleSource ? [{ name: clock.ruleSource, digest: clock.ruleDigest ?? undefined }] : [],
   inputs: [{ label: '起算日（当日不计）', value: clock.startOn }],
   lines: clock.working.map(text => ({ text })),
-  notes: clock.provisional ? ['用到尚未发布的工作日历，日期为暂定，不印在文书上。'] : [],
+  notes: clock.provisional ? ['涉及尚未发布的工作日历，日期为暂定，不印在文书上。'] : [],
 })
 
 /** The party has stated its case or waived that, so a waiver can only be of the hearing. */

@@ -16,7 +16,7 @@ export function evidence({ case: { id } }: CaseFileView): Known {
   return {
     overrides: { ...overrides, monitoringReport: { ...tick, when: uploads } },
     adds: [ownField('ids', '本局已有的材料', 'several', {
-      required: false, hint: '勾选即可入卷，不用下载再上传；其他证据在下面上传。', control: { is: HoldingPicker, takes: () => ({ caseId: id }) },
+      required: false, hint: '勾选即可入卷，无需下载再上传；其他证据在下方上传。', control: { is: HoldingPicker, takes: () => ({ caseId: id }) },
     })],
     order: ['ids', 'kind', 'name', 'fileId', 'takenOn', 'provider', 'proves', 'point'],
     send: (body, filled) => (uploads(filled) ? post(`${base}/evidence`, body) : post(`${base}/take-evidence`, { version: body.version, ids: filled.ids })),

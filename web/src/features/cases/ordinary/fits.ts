@@ -28,12 +28,12 @@ export interface VoteTyped { personId: string, agrees: boolean | null, opinion: 
 export const votes = (heads: readonly Schemas['CaseDesksHead'][]): FieldOverride['control'] => ({
   is: VoteRows,
   takes: () => ({ heads }),
-  fault: filled => ((filled.votes as VoteTyped[]).some(vote => vote.agrees === null) ? '请选择每位参加人是否同意；没有参加的请移除' : undefined),
+  fault: filled => ((filled.votes as VoteTyped[]).some(vote => vote.agrees === null) ? '请选择每位参加人是否同意；未参加的人员请移除' : undefined),
 })
 
 export const firstFinding = (): Schemas['ArgumentFinding'][] => [{ argument: '', accepted: false, reason: '' }]
 export const findings = (key: string, caseId?: string): FieldOverride['control'] => ({
   is: FindingRows,
   takes: () => ({ caseId }),
-  fault: filled => ((filled[key] as Schemas['ArgumentFinding'][]).some(one => !one.argument.trim() || !one.reason.trim()) ? '每条意见都要写明内容和理由' : undefined),
+  fault: filled => ((filled[key] as Schemas['ArgumentFinding'][]).some(one => !one.argument.trim() || !one.reason.trim()) ? '每条意见均须填写内容和理由' : undefined),
 })

@@ -131,12 +131,12 @@ export function hintOf(offer: Offer, file: CaseFileView, choices: Choices): stri
   if (act === file.goal?.act && file.goal.why) return file.goal.why
   if (act === 'answerStatement' && it.defence?.statedAt) return `申辩 ${dayText(it.defence.statedOn ?? it.defence.statedAt)}提出，待逐条答复`
   if (act === 'recordReinspection' && it.rectification) {
-    return `责令改正${it.rectification.servedOn ? ` ${dayText(it.rectification.servedOn)}送达` : '尚未送达'}，到场看是否改正`
+    return `责令改正${it.rectification.servedOn ? ` ${dayText(it.rectification.servedOn)}送达` : '尚未送达'}，到场核实是否改正`
   }
-  if (act === 'correctParty') return '当事人信息不全或者待核，出不了告知书和决定书'
+  if (act === 'correctParty') return '当事人信息不全或待核，无法制作告知书和决定书'
   if (act === 'addEvidence') return `现有 ${file.evidence.length} 件`
-  if (act === 'reviewMonitor') return '监控记录通过审核才能作为证据；没有通过的可以重新审核'
-  if (act === 'resumeDecision') return '办案期限现在停止计算'
+  if (act === 'reviewMonitor') return '监控记录通过审核后方可作为证据；未通过时可重新审核'
+  if (act === 'resumeDecision') return '办案期限已停止计算'
   if (act === 'recordFacts') return '核对案由、时间、地点和行为'
   if (act === 'chooseBasis') return '对照条文，选定条款和档次'
   if (act === 'assessFine') return it.assessment ? '已确认，可重新裁量' : '按裁量表计算，确认罚款数额'

@@ -13,7 +13,7 @@ export interface ResponsibleTyped { persons: PersonTyped[], alone: boolean, whyN
 export const partyWords: Record<PartyForm, { word: string, name: string, representative?: string, address: string, what: string }> = {
   legalPerson: { word: '法人', name: '名称', representative: '法定代表人', address: '住所', what: '公司、合作社、事业单位、村委会' },
   otherOrganisation: { word: '其他组织', name: '名称', representative: '负责人', address: '住所', what: '个人独资企业、合伙企业、领有执照的分支机构' },
-  individualBusiness: { word: '个体工商户', name: '字号', representative: '经营者', address: '经营场所', what: '营业执照上的类型是个体工商户' },
+  individualBusiness: { word: '个体工商户', name: '字号', representative: '经营者', address: '经营场所', what: '营业执照上的类型为个体工商户' },
   naturalPerson: { word: '自然人', name: '姓名', address: '住址', what: '个人，包括没有营业执照的养殖户和作坊的实际经营者' },
 }
 
@@ -57,5 +57,5 @@ export const personTyped = (name = '', position = ''): PersonTyped => ({ name, p
 export const responsibleFaults = (typed: ResponsibleTyped, at = 'responsible.'): Record<string, string[] | undefined> =>
   Object.fromEntries(typed.persons.flatMap((one, index) => [
     [`${at}persons.${index}.name`, one.name.trim() ? undefined : ['请填写责任人员的姓名']],
-    [`${at}persons.${index}.position`, one.position.trim() ? undefined : ['请填写他的职务']],
+    [`${at}persons.${index}.position`, one.position.trim() ? undefined : ['请填写责任人员的职务']],
   ]))

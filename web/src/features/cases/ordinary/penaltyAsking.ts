@@ -24,13 +24,13 @@ export function report(view: CaseFileView, offered: Choices): Known {
   const setAside = view.case.filing.setAside.map(one => `“${one.name}”（最高 ${numberText(one.maxFine, 2)} 元）`)
   const alternative = ordered.find(one => one.instead)
   const forgoneFields = ordered.map(({ step, article, kinds, instead, act }) => ownField(`forgone ${step}`, `不建议${step}的理由`, 'text', {
-    hint: `${article}规定应当${step}。${act ? '照此办理的不填，将写入报告和告知书；' : ''}不建议的须写明理由${step === confiscation ? '，如“经查没有违法所得”' : ''}；理由写入决定书。`,
+    hint: `${article}规定应当${step}。${act ? '按此办理时无需填写，将写入报告和告知书；' : ''}不建议时须说明理由${step === confiscation ? '，如“经查没有违法所得”' : ''}；理由写入决定书。`,
     required: false, most: 200,
     when: filled => kindsOf(filled).length > 0 && !kindsOf(filled).some(kind => kinds.includes(kind)) && !(instead && filled.instead),
   }))
   const unprovenFields = view.elements.filter(one => !one.evidenceIds.length && !one.element.measured).map(({ element: { id, name, how } }) =>
     ownField(`unproven ${id}`, `“${name}”无须另行取证的理由`, 'text', {
-      hint: `这一要件暂无对应的证据，通常的证据：${how}。已有证据的，请先在“对应证据”中勾选。`, required: false, most: 200, ...whenProposed(() => true),
+      hint: `该要件暂无对应的证据，通常的证据：${how}。如已有证据，请先在“对应证据”中勾选。`, required: false, most: 200, ...whenProposed(() => true),
     }))
   const extraFields = [...forgoneFields, ...unprovenFields]
   const overrides: Known['overrides'] = {
@@ -40,8 +40,8 @@ export function report(view: CaseFileView, offered: Choices): Known {
     withFine: { ...tick, label: assessedSum ? `建议罚款（裁量确认 ${numberText(assessedSum, 2)} 元）` : '建议罚款（须先作裁量）' },
     other: {
       ...among([...others, ...offered.penaltyKinds]), kind: 'several',
-      hint: `${others.length ? `所选档次可以直接作出的有：${others.join('、')}。` : '所选档次没有本机关可以直接作出的其他种类。'}`
-        + '没收违法所得达到较大数额的，以及其他各种类，须告知听证权利。',
+      hint: `${others.length ? `所选档次可直接作出的有：${others.join('、')}。` : '所选档次无本机关可直接作出的其他种类。'}`
+        + '没收违法所得达到较大数额，或适用其他各种类时，须告知听证权利。',
     },
     instead: alternative ? { ...tick, label: `不${alternative.step}，改为${alternative.instead}（条文规定二者择一）` } : null,
     confiscated: whenProposed(kind => kind === confiscation),
@@ -52,10 +52,10 @@ export function report(view: CaseFileView, offered: Choices): Known {
     period: whenProposed(kind => /暂扣|从业|不得申请|停产停业/.test(kind)),
     withinDays: whenProposed(kind => /财物|许可证件|资质|拆除/.test(kind)),
     lowerFine: setAside.length
-      ? { when: ({ withFine }) => !!withFine, hint: `同一行为曾按${setAside.join('、')}认定。现在的依据罚款较低时须填写，并经法制审核。` }
+      ? { when: ({ withFine }) => !!withFine, hint: `同一行为曾按${setAside.join('、')}认定。当前依据罚款较低时须填写，并经法制审核。` }
       : null,
     anotherAct: view.doubles.length
-      ? { required: true, when: ({ withFine }) => !!withFine, hint: `当事人另有：${view.doubles.map(one => one.said).join('；')}。是同一行为的不得再罚款。` }
+      ? { required: true, when: ({ withFine }) => !!withFine, hint: `当事人另有：${view.doubles.map(one => one.said).join('；')}。如为同一行为，不得再罚款。` }
       : null,
     otherBasis: whenProposed(kind => kind !== '罚款' && kind !== confiscation && !allowed.includes(kind)),
   }
@@ -79,12 +79,12 @@ export function decision({ case: it, daily, violations, awaitsPleaEffect }: Case
   const about: Known['about'] = heldHearing ? [['听证经过', heldHearing.course ?? ''], ['主持人意见', heldHearing.opinion ?? '']] : []
   const initial = { hearingFindings: firstFinding() }
   if (daily) {
-    const fineText = `${penaltyText(noticePenalty)}，按日数算出。日数有误的，请退回补充调查，由承办人重新计罚。`
+    const fineText = `${penaltyText(noticePenalty)}，按日数计算。如日数有误，请退回补充调查，由承办人重新计罚。`
     return { initial, overrides: { fine: null, reason: null, hearingFindings, pleaEffect }, about: [['罚款', fineText], ...about] }
   }
   const parts = noticePenalty?.parts
   if (!parts) {
-    const hint = `告知的处罚为${noticePenalty?.fine ? `罚款 ${numberText(noticePenalty.fine, 2)} 元` : '未含罚款'}；只能不变或者减少。`
+    const hint = `告知的处罚为${noticePenalty?.fine ? `罚款 ${numberText(noticePenalty.fine, 2)} 元` : '未含罚款'}；只能不变或减少。`
     const overrides: Known['overrides'] = { fine: { hint }, reason: { required: true, when: ({ fine }) => !!fine && fine !== noticePenalty?.fine },
       hearingFindings, pleaEffect }
     return { initial, overrides, about, more: ({ fine }) => ({ fine: fine || null }) }
@@ -96,7 +96,7 @@ export function decision({ case: it, daily, violations, awaitsPleaEffect }: Case
       fine: null, reason: { required: true, when: filled => finedParts.some(({ key, fine }) => filled[key] !== fine) }, hearingFindings, pleaEffect,
     },
     adds: finedParts.map(({ key, fine, one }) => ownField(key, `${ordinalOf(one.number)}罚款（元）`, 'money', {
-      hint: `${one.causeName}，告知 ${numberText(fine, 2)} 元，法定 ${rangeText(one.law!.chosen, one.law!.counted)}；只能不变或者减少。`,
+      hint: `${one.causeName}，告知 ${numberText(fine, 2)} 元，法定 ${rangeText(one.law!.chosen, one.law!.counted)}；只能不变或减少。`,
     })),
     order: finedParts.map(({ key }) => key), more: entered => ({ fines: parts.map((_, at) => entered[`fine${at}`] ?? null) }),
     about: [['告知的处罚', penaltyText(noticePenalty)], ...about],

@@ -23,5 +23,5 @@ export function sampling({ evidence, samplings }: CaseFileView, { sampling: meth
     required: false,
     onChange: filled => { for (const key of ['pointConforms', 'samplersQualified', 'covered']) filled[key] = filled.allConform },
   })
-  return { overrides, adds: [tickAll], next: '请照采样记录如实核对。有一项不符合的，这份报告不能用来认定超标。' }
+  return { overrides, adds: [tickAll], next: '请按采样记录如实核对。如有一项不符合，该报告不得用于认定超标。' }
 }

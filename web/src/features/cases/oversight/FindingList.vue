@@ -21,7 +21,7 @@ const barsOf = (shares: readonly Schemas['ListFindingsShare'][]) =>
 
 <template>
   <ListPage name="oversight-findings" path="/api/oversight-findings" :states="states" search-for="问题、编号、单位、责任人"
-    :row-path="row => `/oversight-findings/${row.id}`" :empty="{ title: '暂无稽查问题', detail: '稽查组记录的问题列在这里；稽查意见书签发后，由被稽查单位整改。', from: '/oversights' }">
+    :row-path="row => `/oversight-findings/${row.id}`" :empty="{ title: '暂无稽查问题', detail: '稽查组记录的问题在此列出；稽查意见书签发后，由被稽查单位整改。', from: '/oversights' }">
     <template #above>
       <div v-if="spread.data.value?.byFault.length" class="spread">
         <section><h2>按类别 <span class="hint">深色为已销号</span></h2><BarRows label="按类别" :heads="heads" :bars="barsOf(spread.data.value.byFault)" /></section>

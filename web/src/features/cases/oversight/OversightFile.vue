@@ -28,7 +28,7 @@ const { member } = useChoices()
       名单的校验码 <span class="code">{{ thing.draw.poolDigest }}</span><br>随机种子的校验码 <span class="code">{{ thing.draw.secretDigest }}</span>
       <template v-if="thing.draw.value">
         <br><button type="button" class="as-link" @click="perform(() => download(`/api/oversights/${id}/file`), '已下载')">下载抽取记录</button>
-        ，用 <span class="code">qj-verify</span> 可以重新抽取并比对。
+        ，用 <span class="code">qj-verify</span> 可重新抽取并比对。
       </template>
     </p>
     <template v-if="thing.opinion"><h3>总体评价</h3><p class="written">{{ plainText(thing.opinion) }}</p></template>

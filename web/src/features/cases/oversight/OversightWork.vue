@@ -56,7 +56,7 @@ function openForm(act: keyof typeof verbs, sample: Sample) {
         </template>
       </TableColumn>
     </el-table>
-    <p v-else class="hint">没有指定案卷{{ data.examines ? '。可以指定案卷，也可以直接记录问题' : '' }}。</p>
+    <p v-else class="hint">未指定案卷{{ data.examines ? '。可指定案卷，也可直接记录问题' : '' }}。</p>
 
     <h3>发现的问题</h3>
     <el-table v-if="findings.length" :data="findings" size="small">
@@ -67,7 +67,7 @@ function openForm(act: keyof typeof verbs, sample: Sample) {
       <TableColumn v-slot="{ row }" :of="findings" label="状态" width="96"><StateTag v-bind="words.OversightFindingState[row.state]" /></TableColumn>
       <TableColumn v-slot="{ row }" :of="findings" label="责任人" width="96">{{ row.ownerName ?? '未定' }}</TableColumn>
     </el-table>
-    <p v-else class="hint">没有记录问题。</p>
+    <p v-else class="hint">暂无问题记录。</p>
     <RequestForm v-if="pendingAct" v-model:open="open" :path="`/api/oversights/${round.id}/${pendingAct.act}`"
       :title="`${verbs[pendingAct.act]}：${pendingAct.sample.number}`"
       :verb="verbs[pendingAct.act]" :extra-body="{ version: data.version, sampleId: pendingAct.sample.id }" @done="emit('done')" @stale="emit('done')" />

@@ -28,7 +28,7 @@ const formatDays = (days: string[], first: boolean) =>
         <p v-for="{ article, words } in one.finding.quotes" :key="article" class="law">
           <span class="article">{{ article }}</span>
           <template v-if="words">“{{ isExpanded || words.length <= QUOTE_LIMIT + 10 ? words : `${words.slice(0, QUOTE_LIMIT)}……` }}”</template>
-          <RouterLink v-else to="/statutes" class="hint">原文还没有导入</RouterLink>
+          <RouterLink v-else to="/statutes" class="hint">原文尚未导入</RouterLink>
           <button v-if="words && !isExpanded && words.length > QUOTE_LIMIT + 10" type="button" class="as-link" @click="isExpanded = true">展开</button>
         </p>
       </template>

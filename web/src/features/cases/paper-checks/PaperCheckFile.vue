@@ -53,22 +53,22 @@ async function remove() {
       <div ref="root" class="check in-column-close">
         <header>
           <div>
-            <h1 v-if="!data.reading">这个文件没能读取</h1>
+            <h1 v-if="!data.reading">该文件读取失败</h1>
             <h1 v-else-if="count('grave', 'defect')">
-              这份{{ words.CheckedKind[data.reading.kind].word }}有 {{ count('grave', 'defect') }} 处问题<template v-if="count('grave')">，</template>
+              该{{ words.CheckedKind[data.reading.kind].word }}有 {{ count('grave', 'defect') }} 处问题<template v-if="count('grave')">，</template>
               <span v-if="count('grave')" class="grave">{{ count('grave') }} 处可能导致撤销或变更</span>
               <span v-if="count('doubt')" class="hint">另有 {{ count('doubt') }} 处须查案卷</span>
             </h1>
-            <h1 v-else-if="count('doubt')">这份{{ words.CheckedKind[data.reading.kind].word }}有 {{ count('doubt') }} 处须查案卷</h1>
-            <h1 v-else>已核对的部分未见问题，还有 {{ data.report?.unchecked.length }} 项没能核对</h1>
+            <h1 v-else-if="count('doubt')">该{{ words.CheckedKind[data.reading.kind].word }}有 {{ count('doubt') }} 处须查案卷</h1>
+            <h1 v-else>已核对的部分未见问题，还有 {{ data.report?.unchecked.length }} 项未能核对</h1>
             <p class="hint">
               {{ plainText(data.name) }} · {{ data.uploaderName }} {{ dayText(data.uploadedAt) }}上传 ·
-              <template v-if="data.correctedByName">读出的内容经{{ data.correctedByName }}更正 · </template>按行为发生时和作出文书时的法律核对 · 不出本局服务器
+              <template v-if="data.correctedByName">识别内容经{{ data.correctedByName }}更正 · </template>按行为发生时和作出文书时的法律核对 · 仅在本局服务器处理
             </p>
           </div>
           <div class="no-print">
             <el-button @click="$router.push({ path: '/paper-checks', query: data.batch ? { batch: data.batch } : {} })">
-              {{ data.batch ? '看这一批' : '换一份文书' }}
+              {{ data.batch ? '查看本批' : '换一份文书' }}
             </el-button>
             <el-button @click="remove">删除</el-button>
           </div>
@@ -77,8 +77,8 @@ async function remove() {
         <div v-else class="sides">
           <section class="pane paper">
             <div class="bar">
-              <h2>原文</h2><span class="hint">点编号看对应的问题；身份证号已隐去</span>
-              <button type="button" class="as-link at-end small-text" @click="isCorrecting = true">查看、更正读出的内容 ›</button>
+              <h2>原文</h2><span class="hint">点击编号查看对应的问题；身份证号已隐去</span>
+              <button type="button" class="as-link at-end small-text" @click="isCorrecting = true">查看、更正识别内容 ›</button>
             </div>
             <div class="scrolls desk" tabindex="0" role="region" aria-label="原文">
               <MarkedPaper :text="data.text" :findings="findings" :chosen="chosenNumber" @choose="number => scrollToFinding(number, 'finding')" />
@@ -93,7 +93,7 @@ async function remove() {
                     @choose="scrollToFinding(one.number, 'mark')" @review="confirmed => review(one, confirmed)" @explain="explained = one" />
                 </ul>
               </template>
-              <h2 class="group">没能核对的 {{ data.report.unchecked.length }} 项 <span class="hint">不等于没有问题</span></h2>
+              <h2 class="group">未能核对的 {{ data.report.unchecked.length }} 项 <span class="hint">不代表没有问题</span></h2>
               <dl>
                 <template v-for="({ what, why }, at) in data.report.unchecked" :key="at"><dt>{{ what }}</dt><dd>{{ plainText(why) }}</dd></template>
               </dl>
@@ -106,13 +106,13 @@ async function remove() {
               <el-button type="primary" :disabled="pendingCount > 0" @click="perform(() => download(`/api/paper-checks/${id}/opinion`))">生成评查意见</el-button>
               <el-button @click="perform(() => download(`/api/paper-checks/${id}/commented`))">下载带批注的 Word</el-button>
               <span class="hint" role="status">
-                {{ pendingCount ? `还有 ${pendingCount} 处等您确认或者排除` : '评查意见由您署名' }}；另有 {{ data.report.unchecked.length }} 项没能核对
+                {{ pendingCount ? `还有 ${pendingCount} 处待您确认或排除` : '评查意见由您署名' }}；另有 {{ data.report.unchecked.length }} 项未能核对
               </span>
             </div>
           </section>
           <ReadingForm v-model:open="isCorrecting" :check="data" @checked="checked => { load.data.value = checked }" />
           <RequestForm v-if="explained" open :path="`/api/paper-checks/${id}/review`" :title="`问题 ${explained.number} 的说明`" verb="保存"
-            next="说明会写进评查意见" :initial="{ note: explained.review?.note }" @update:open="explained = undefined" @done="load.reload()"
+            next="说明将写入评查意见" :initial="{ note: explained.review?.note }" @update:open="explained = undefined" @done="load.reload()"
             :extra-body="{ version: load.data.value?.version, finding: explained.number, confirmed: explained.review?.confirmed }" />
         </div>
       </div>

@@ -35,7 +35,7 @@ function startUpload(list?: FileList | null) {
   // Skips Word's lock files and system files, which a folder may also contain.
   const all = Array.from(list ?? []).filter(file => !/^(~\$|\.|thumbs\.db$|desktop\.ini$)/i.test(file.name))
   const name = all[0]?.webkitRelativePath.split('/')[0]?.trim().slice(0, 40)
-  if (all.length > MAX_FILES) failures.value = [{ why: `选了 ${all.length} 个文件，一批最多 ${MAX_FILES} 个。请分成几批上传。` }]
+  if (all.length > MAX_FILES) failures.value = [{ why: `已选择 ${all.length} 个文件，一批最多 ${MAX_FILES} 个。请分批上传。` }]
   else if (all.length) void uploadFiles(all, all.length > 1 ? `${name || `${all.length}份文书`} ${fullText(Date.now())}` : undefined)
 }
 
@@ -74,18 +74,18 @@ async function checkScan(proposals: Proposal[], scans: ReadFile[]) {
     <ReadPaper word="识别扫描件" verb="核查" multiple :propose="proposeDecision" :finish="checkScan">
       <template #button="{ choose, busy }"><el-button :disabled="busy" @click="choose">识别扫描件</el-button></template>
     </ReadPaper>
-    <span v-if="progress" role="status">正在核查第 {{ progress.done + 1 }} 份，共 {{ progress.total }} 份，请不要关闭本页</span>
+    <span v-if="progress" role="status">正在核查第 {{ progress.done + 1 }} 份，共 {{ progress.total }} 份，请勿关闭本页</span>
     <span v-else class="hint">
-      处罚决定书或者事先告知书，在哪个系统制作的都可以。Word（.docx）、有文字的 PDF、OFD 可直接上传；每份不超过 20 MB，一批不超过 {{ MAX_FILES }} 份。
+      处罚决定书或事先告知书，不限制作系统。Word（.docx）、有文字的 PDF、OFD 可直接上传；每份不超过 20 MB，一批不超过 {{ MAX_FILES }} 份。
     </span>
   </div>
   <div v-if="failures.length" class="failed" role="alert">
     <p v-for="({ file, why }, at) in failures.slice(0, 5)" :key="at"><b v-if="file">{{ plainText(file.name) }}：</b>{{ why }}</p>
     <el-button v-if="unsentFiles.length && !progress" size="small" @click="uploadFiles(unsentFiles.map(one => one.file!), unsentFiles[0]!.batch)">
-      重传没有传上的 {{ unsentFiles.length }} 份
+      重新上传失败的 {{ unsentFiles.length }} 份
     </el-button>
   </div>
-  <RequestForm v-model:open="isPasteOpen" path="/api/paper-checks" title="粘贴文书" verb="核查" next="文字不出本局的服务器"
+  <RequestForm v-model:open="isPasteOpen" path="/api/paper-checks" title="粘贴文书" verb="核查" next="文字仅在本局服务器处理"
     @done="answer => router.push(`/paper-checks/${(answer as { id: string }).id}`)" />
 </template>
 

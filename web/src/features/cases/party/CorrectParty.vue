@@ -21,7 +21,7 @@ const model = ref(initialModel())
 watch(open, now => { if (now) model.value = initialModel() })
 const post = computed(() => props.file.case.party.post)
 const nameDiffers = computed(() => props.file.registeredParty && props.file.registeredParty.name !== props.file.case.party.name)
-const next = computed(() => (props.file.case.state === 'filing' ? '' : '更改类别、代码或者证件号码的，须经局领导批准。')
+const next = computed(() => (props.file.case.state === 'filing' ? '' : '如更改类别、代码或证件号码，须经局领导批准。')
   + (props.file.case.notice && !props.file.case.notice.receivedOn ? '尚未送达的事先告知书作废，须重新制作。' : '已送达的文书不变。'))
 
 function save() {
@@ -36,13 +36,13 @@ function save() {
 <template>
   <ActionDialog v-model="model" v-model:open="open" wide title="补正当事人信息" verb="补正当事人信息" :next="next" :save="save"
     :check="now => partyFaults(now.party, '')" @done="emit('done')">
-    <p v-if="file.partyChange" class="hint">已有一份更正申请等待审批。再次提交的以这一次为准；不作改动直接提交的，即撤回申请。</p>
+    <p v-if="file.partyChange" class="hint">已有一份更正申请等待审批。再次提交时以本次为准；如不作改动直接提交，即撤回申请。</p>
     <p v-if="nameDiffers" class="hint">企业档案中的名称是“{{ file.registeredParty?.name }}”。</p>
     <PartyFields v-model="model.party" at="" :only-person="!!post" />
     <FormField v-if="post" v-slot="{ id }" field="position" :label="`当时在${post.firm}的职务`" required>
       <el-input :id="id" v-model="model.position" maxlength="50" />
     </FormField>
-    <FormField v-slot="{ id }" field="reason" label="依据" hint="改动已有内容的须填写，例如“与营业执照核对”。">
+    <FormField v-slot="{ id }" field="reason" label="依据" hint="修改已有内容时须填写，例如“与营业执照核对”。">
       <el-input :id="id" v-model="model.reason" type="textarea" :rows="2" maxlength="2000" />
     </FormField>
   </ActionDialog>

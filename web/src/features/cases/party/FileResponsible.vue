@@ -20,10 +20,10 @@ const save = () => call('POST', `/api/cases/${props.file.case.id}/file-responsib
 </script>
 
 <template>
-  <ActionDialog v-model="model" v-model:open="open" wide title="对责任人员立案" verb="提请立案" next="送机关负责人审批；本案的证据一并转入，以后增加的也共用。" :save="save"
+  <ActionDialog v-model="model" v-model:open="open" wide title="对责任人员立案" verb="提请立案" next="送机关负责人审批；本案的证据一并转入，后续增加的证据同样共用。" :save="save"
     :check="now => responsibleFaults(now.responsible, '')" @done="emit('done')">
     <ResponsibleFields v-model="model.responsible" at="" later />
-    <FormField v-slot="{ id }" field="reason" label="立案理由" required hint="为什么认为他对这一行为负有责任。">
+    <FormField v-slot="{ id }" field="reason" label="立案理由" required hint="认定其对该行为负有责任的理由。">
       <el-input :id="id" v-model="model.reason" type="textarea" :rows="3" maxlength="2000" />
     </FormField>
   </ActionDialog>

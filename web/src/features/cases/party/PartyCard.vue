@@ -28,19 +28,19 @@ const [isCorrectOpen, isFilingOpen] = [ref(false), ref(false)]
     </p>
   </section>
   <section v-else-if="isUnconfirmed" class="card note" aria-label="当事人类别">
-    <p><b>当事人类别待确认。</b>现在按{{ party.kind === 'person' ? '公民' : '法人或者其他组织' }}办理，这是从档案或者笔录推定的；类别决定听证门槛和文书写法。</p>
+    <p><b>当事人类别待确认。</b>现在按{{ party.kind === 'person' ? '公民' : '法人或者其他组织' }}办理，该类别根据档案或笔录推定；类别决定听证门槛和文书写法。</p>
     <el-button v-if="may('correctParty')" size="small" @click="isCorrectOpen = true">确认类别</el-button>
   </section>
   <section v-if="party.post || load.data.value?.cases.length || load.data.value?.provided.length" class="card in-column-close small-text" aria-label="双罚">
     <h2>单位和责任人员（双罚）</h2>
-    <p v-if="party.post">{{ plainText(party.name) }}作为{{ plainText(party.post.firm + party.post.position) }}承担责任，罚款幅度、告知、听证和决定都是他本人的。</p>
+    <p v-if="party.post">{{ plainText(party.name) }}作为{{ plainText(party.post.firm + party.post.position) }}承担责任，罚款幅度、告知、听证和决定均针对其本人。</p>
     <p v-for="line in load.data.value?.provided" :key="line" class="hint">{{ line }}。</p>
     <ul v-if="load.data.value?.cases.length" class="unmarked">
       <li v-for="one in load.data.value.cases" :key="one.id">
         <RouterLink :to="`/cases/${one.id}`"><b>{{ plainText(one.party) }}</b>（{{ plainText(one.position ?? '单位') }}）{{ one.number }}</RouterLink>
         <StateTag v-bind="caseStates[one.state]" />
         <span class="hint">{{ [one.basis, one.penalty].filter(Boolean).join('；') }}</span>
-        <b v-if="one.fell && !one.position" class="bad fault">单位的案件没有处罚，请核对本案是否还能成立</b>
+        <b v-if="one.fell && !one.position" class="bad fault">单位的案件未作出处罚，请核对本案是否仍成立</b>
       </li>
     </ul>
     <p v-if="load.data.value?.whyNot">不处罚责任人员的理由（{{ load.data.value.whyNot.byName }}）：{{ plainText(load.data.value.whyNot.reason) }}</p>

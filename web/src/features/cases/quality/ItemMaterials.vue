@@ -18,8 +18,8 @@ watch(() => props.held, () => {
 <template>
   <section class="materials" :aria-label="`${held.item.name}的材料`" tabindex="0">
     <h3>{{ held.item.name }}</h3>
-    <p v-if="!held.materials.length" class="hint">案卷中没有这项材料。</p>
-    <p v-if="papers.problem.value" class="hint">文书没有读出：{{ papers.problem.value.title }}</p>
+    <p v-if="!held.materials.length" class="hint">案卷中无该材料。</p>
+    <p v-if="papers.problem.value" class="hint">文书读取失败：{{ papers.problem.value.title }}</p>
     <div v-for="(one, at) in held.materials.filter(each => !each.paperId)" :key="at" class="piece">
       <a v-if="one.path || one.fileId" :href="one.path ?? `/api/files/${one.fileId}`" target="_blank" rel="noopener">{{ plainText(one.name) }}</a>
       <b v-else>{{ plainText(one.name) }}</b>

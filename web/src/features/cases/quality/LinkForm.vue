@@ -26,7 +26,7 @@ async function save() {
 
 <template>
   <FormDrawer v-slot="{ close }" v-model="open" title="对应证据" :width="1180">
-    <FormPage v-model="model" name="" :save="save" class="wide" next="预先勾选的都写明了原因，以您保存的为准。每个要件都有证据，才能建议处罚。" @cancel="close">
+    <FormPage v-model="model" name="" :save="save" class="wide" next="预先勾选的证据均已注明原因，以您保存的结果为准。各要件均有证据后，方可建议处罚。" @cancel="close">
       <ElementTable v-model="model.links" :file="file" editing />
     </FormPage>
   </FormDrawer>

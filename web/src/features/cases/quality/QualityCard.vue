@@ -34,7 +34,7 @@ function openPath(path: string) {
     <div>
       <h2 class="gap-below">
         案卷完备度 <b class="caution" :class="{ whole: !findings.length }">{{ quality.completeness.percent }}%</b>
-        <small>{{ findings.length ? `${findings.length} 处待补` : '没有发现缺漏' }}</small>
+        <small>{{ findings.length ? `${findings.length} 处待补` : '未发现缺漏' }}</small>
       </h2>
       <ol class="meter">
         <li v-for="check in quality.completeness.checks" :key="check.name" :class="{ lacks: check.findings.length }">
@@ -73,7 +73,7 @@ function openPath(path: string) {
       <ElementTable v-if="isExpanded" :model-value="linksOf(file.elements)" :file="file" />
     </div>
   </section>
-  <p v-else-if="load.problem.value" id="case-quality" class="card hint">案卷完备度没有读出：{{ load.problem.value.title }}</p>
+  <p v-else-if="load.problem.value" id="case-quality" class="card hint">案卷完备度读取失败：{{ load.problem.value.title }}</p>
 </template>
 
 <style scoped>

@@ -39,15 +39,15 @@ const signedPercent = (percent: number | null) => `${(percent ?? 0) > 0 ? '+' : 
     <LoadState :load="load">
       <template #default="{ data }">
         <p class="card outcome rolls">
-          <template v-if="(data.filing[0]?.percent ?? null) === null">这段时间没有可以判断是否逾期的立案，</template>
-          <template v-else>这段时间逾期立案 <b :class="{ bad: data.filing[0]?.late.value }">{{ data.filing[0]?.late.value }}</b> 件，</template>
+          <template v-if="(data.filing[0]?.percent ?? null) === null">该时段无可判断是否逾期的立案，</template>
+          <template v-else>该时段逾期立案 <b :class="{ bad: data.filing[0]?.late.value }">{{ data.filing[0]?.late.value }}</b> 件，</template>
           <template v-if="data.undone.length">被纠正的决定 <b class="bad">{{ data.undone.reduce((sum, ground) => sum + (ground.value ?? 0), 0) }}</b> 件。</template>
-          <template v-else>没有决定被纠正的记录。</template>
-          <span class="hint">导入的历史案件不计入立案及时率和裁量偏离度；其处罚依据只有原表的文字，列为“历史导入（未归类）”。</span>
+          <template v-else>暂无决定被纠正的记录。</template>
+          <span class="hint">导入的历史案件不计入立案及时率和裁量偏离度；其处罚依据仅有原表文字，列为“历史导入（未归类）”。</span>
         </p>
         <div class="cards">
           <section class="card rolls">
-            <h2>各环节用时 <small>按决定日期，自然日；深色是一般用时（中位数），浅色是九成案件的最长用时</small></h2>
+            <h2>各环节用时 <small>按决定日期，自然日；深色为一般用时（中位数），浅色为九成案件的最长用时</small></h2>
             <BarRows label="各环节用时" :heads="['一般 / 九成以内', '案件']" :bars="data.steps.map(row =>
               ({ name: row.cases.title, value: row.median, behind: row.p90, text: `${row.median} / ${row.p90} 日`, figures: [row.cases] }))" />
           </section>
@@ -58,13 +58,13 @@ const signedPercent = (percent: number | null) => `${(percent ?? 0) > 0 ? '+' : 
           </section>
           <section class="card rolls">
             <h2>法条使用频率 <small>按决定日期，不含不予处罚</small></h2>
-            <p v-if="!data.articles.length" class="hint">这段时间没有处罚决定的记录。</p>
+            <p v-if="!data.articles.length" class="hint">该时段无处罚决定记录。</p>
             <div v-else class="long">
               <BarRows label="法条使用频率" :heads="['占比', '决定']" :bars="data.articles.map(row =>
                 ({ name: row.decisions.title, about: row.causes, value: row.percent, text: `${row.percent}%`, figures: [row.decisions] }))" />
             </div>
             <details>
-              <summary>案由目录中有效而没有用过的条款 {{ data.unused.length }} 条</summary>
+              <summary>案由目录中有效而未使用过的条款 {{ data.unused.length }} 条</summary>
               <ul class="long" tabindex="0">
                 <li v-for="row in data.unused" :key="row.article">{{ row.article }} <span class="hint">{{ row.causes }}</span></li>
               </ul>
@@ -72,10 +72,10 @@ const signedPercent = (percent: number | null) => `${(percent ?? 0) > 0 ? '+' : 
           </section>
           <section class="card rolls">
             <h2>裁量偏离度 <small>决定的罚款与裁量表的建议数额相比</small></h2>
-            <p v-if="!data.weighing[0]?.decisions.value" class="hint">这段时间没有按裁量表算出建议数额的罚款决定。</p>
+            <p v-if="!data.weighing[0]?.decisions.value" class="hint">该时段无按裁量表计算建议数额的罚款决定。</p>
             <template v-else>
               <BarRows label="偏离的分布" :heads="['决定']" :bars="toBars(data.deviations)" />
-              <BarRows label="各县区平均偏离" :heads="['平均偏离', '决定']" class="below"
+              <BarRows label="各区县平均偏离" :heads="['平均偏离', '决定']" class="below"
                 :bars="data.weighing.map(row => ({ name: row.name, value: row.meanPercent, text: signedPercent(row.meanPercent),
                 figures: [row.decisions] }))" />
             </template>
@@ -85,8 +85,8 @@ const signedPercent = (percent: number | null) => `${(percent ?? 0) > 0 ? '+' : 
             <ScoreChart :asked="query" />
           </section>
           <section class="card rolls">
-            <h2>被纠正的决定 <small>变更、撤销、确认违法或者无效，按原因</small><RouterLink class="at-end" to="/undone-decisions">全部 ›</RouterLink></h2>
-            <p v-if="!data.undone.length" class="hint">这段时间没有这样的记录。</p>
+            <h2>被纠正的决定 <small>变更、撤销、确认违法或无效，按原因</small><RouterLink class="at-end" to="/undone-decisions">全部 ›</RouterLink></h2>
+            <p v-if="!data.undone.length" class="hint">该时段无相关记录。</p>
             <BarRows v-else label="被纠正的原因" :heads="['决定']" :bars="toBars(data.undone)" />
           </section>
         </div>

@@ -20,9 +20,9 @@ const id = String(useRoute().params.id)
     <template v-if="thing.state === 'drawn'">
       <p class="hint">
         <button type="button" class="as-link" @click="perform(() => download(`/api/review-rounds/${id}/file`), '已下载')">下载抽取记录</button>
-        ：内有名单、随机种子和公开随机数，用 <span class="code">qj-verify</span> 可以重新抽取并比对。
+        ：内有名单、随机种子和公开随机数，用 <span class="code">qj-verify</span> 可重新抽取并比对。
       </p>
-      <h3>各县区结果 <RouterLink class="beside-heading" :to="`/file-reviews?round=${id}`">抽中的案卷 ›</RouterLink></h3>
+      <h3>各区县结果 <RouterLink class="beside-heading" :to="`/file-reviews?round=${id}`">抽中的案卷 ›</RouterLink></h3>
       <ScoreChart :asked="{ round: id }" />
     </template>
   </WorkflowPage>

@@ -17,8 +17,8 @@ useLive('file-reviews', () => void load.reload())
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <p v-if="!data[0]?.drawn.value" class="hint">这段时间没有抽取案卷。</p>
-      <BarRows v-else label="各县区案卷评查平均分" :heads="['平均分', '抽取', '已评分', '重大问题']"
+      <p v-if="!data[0]?.drawn.value" class="hint">该时段未抽取案卷。</p>
+      <BarRows v-else label="各区县案卷评查平均分" :heads="['平均分', '抽取', '已评分', '重大问题']"
         :bars="data.map(row => ({ name: row.name, value: row.mean, text: `${row.mean}`, figures: [row.drawn, row.marked, row.fatal] }))" />
     </template>
   </LoadState>

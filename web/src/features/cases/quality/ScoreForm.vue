@@ -49,9 +49,9 @@ async function save() {
 
 <template>
   <div class="beside">
-    <FormPage v-model="model" :name="`score-${id}-${version}`" verb="提交评分" next="认定重大问题的评为0分，可以不再逐项打分。" :save="save" :check="check"
+    <FormPage v-model="model" :name="`score-${id}-${version}`" verb="提交评分" next="认定存在重大问题时评为0分，可不再逐项打分。" :save="save" :check="check"
       @cancel="emit('cancel')">
-      <FormField v-slot="{ id: field }" field="defects" label="合法性评查：重大问题" :hint="flagged.length ? undefined : '规则没有发现重大问题；事实认定和法律适用仍须阅卷判断。'">
+      <FormField v-slot="{ id: field }" field="defects" label="合法性评查：重大问题" :hint="flagged.length ? undefined : '规则未发现重大问题；事实认定和法律适用仍须阅卷判断。'">
         <el-select :id="field" v-model="model.others" multiple filterable placeholder="阅卷发现的其他重大问题">
           <el-option v-for="one in sheet.defects.filter(each => !flagged.includes(each.ordinal))" :key="one.ordinal" :value="one.ordinal"
             :label="`${one.ordinal}. ${one.text}`" />
@@ -67,11 +67,11 @@ async function save() {
           <el-input v-model="model.reasons[ordinal]" type="textarea" :rows="2" maxlength="1000" placeholder="具体理由" :aria-label="`第${ordinal}项的理由`" />
         </div>
       </FormField>
-      <FormField field="marks" label="规范性评查：各类文书" hint="点一项，右侧显示它的材料。案情不涉及的内容记入“不涉及”，不计入标准分。">
+      <FormField field="marks" label="规范性评查：各类文书" hint="点击评查项，右侧显示相应材料。案情不涉及的内容记入“不涉及”，不计入标准分。">
         <div v-for="({ item, present }, at) in items" :key="item.name" class="item" :class="{ current: at === currentIndex }" @focusin="currentIndex = at">
           <p class="head">
             <button type="button" class="as-link" @click="currentIndex = at">{{ item.name }}</button><span class="hint">{{ item.worth }} 分</span>
-            <span v-if="!present" class="caution at-end">{{ item.absent === 'zero' ? '案卷中没有，得0分' : '案卷中没有' }}</span>
+            <span v-if="!present" class="caution at-end">{{ item.absent === 'zero' ? '案卷中缺失，得0分' : '案卷中缺失' }}</span>
           </p>
           <ul v-if="at === currentIndex"><li v-for="one in item.criteria" :key="one.text">{{ one.text }}（{{ one.worth }}）</li></ul>
           <p v-if="present || item.absent !== 'zero'" class="mark">

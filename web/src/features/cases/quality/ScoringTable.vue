@@ -20,7 +20,7 @@ const textOf = (ordinal: number) => props.sheet.defects.find(one => one.ordinal 
           <td>{{ item.worth }}</td>
           <td>{{ markOf(item.name)?.waived ?? 0 }}</td>
           <td>{{ markOf(item.name)?.points ?? (present && !item.bonus ? '未评' : 0) }}</td>
-          <td>{{ plainText(markOf(item.name)?.note || (present ? '无' : '案卷中没有')) }}</td>
+          <td>{{ plainText(markOf(item.name)?.note || (present ? '无' : '案卷中缺失')) }}</td>
         </tr>
       </tbody>
     </table>

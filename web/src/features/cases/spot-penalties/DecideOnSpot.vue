@@ -46,7 +46,7 @@ const fineLimit = computed(() => (isCitizen.value ? load.data.value?.limits.pers
 
 const check = ({ party, cause, actTo }: typeof model.value) => ({
   ...partyFaults(party), actTo: actTo ? undefined : ['请填写违法行为终了日'],
-  basisKey: cause.tier || cause.code === TYPED ? undefined : ['请选择案由和档次，或者自填依据'],
+  basisKey: cause.tier || cause.code === TYPED ? undefined : ['请选择案由和档次，或自填依据'],
 })
 
 /** The party may have been fined for this act already. */
@@ -71,7 +71,7 @@ async function openPenalty() {
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <p v-if="data.penaltyId" class="card">这条线索已经当场处罚。<RouterLink :to="`/spot-penalties/${data.penaltyId}`">打开决定</RouterLink></p>
+      <p v-if="data.penaltyId" class="card">该线索已当场处罚。<RouterLink :to="`/spot-penalties/${data.penaltyId}`">打开决定</RouterLink></p>
       <p v-else-if="data.tooLate" class="card">{{ data.tooLate }}<RouterLink :to="`/clues/${data.clue.clueId}`">打开线索</RouterLink></p>
       <FormPage v-else v-model="model" :name="`on-spot-${data.clue.clueId}`" :title="`当场处罚：${plainText(data.clue.party.name)}`" verb="作出决定"
         next="生成有编号的决定书和笔录，请当场打印、签名并交付。" :save="save" :check="check" @saved="openPenalty" @cancel="page.close()">
@@ -81,18 +81,18 @@ async function openPenalty() {
           </el-select>
         </FormField>
         <FormField v-slot="{ id }" field="certificatesShown" label="出示证件" required>
-          <el-checkbox :id="id" v-model="model.certificatesShown">两人都已向当事人出示执法证件</el-checkbox>
+          <el-checkbox :id="id" v-model="model.certificatesShown">两人均已向当事人出示执法证件</el-checkbox>
         </FormField>
         <PartyHistory :history="data.clue.party.history" />
         <PartyFields v-model="model.party" :on-site="data.clue.onSite" complete />
         <FormField v-slot="{ id }" field="facts" label="违法事实" required><el-input :id="id" v-model="model.facts" type="textarea" :rows="3" /></FormField>
         <FormField v-slot="{ id }" field="factsCertain" label="事实确凿" required>
-          <el-checkbox :id="id" v-model="model.factsCertain">违法事实已当场查清，当事人没有尚待核实的异议</el-checkbox>
+          <el-checkbox :id="id" v-model="model.factsCertain">违法事实已当场查清，当事人无尚待核实的异议</el-checkbox>
         </FormField>
-        <FormField v-slot="{ id }" field="actTo" label="违法行为终了日" required hint="法律依据按终了日选取；行为仍在继续的填今天。早于今天的写入决定书">
+        <FormField v-slot="{ id }" field="actTo" label="违法行为终了日" required hint="法律依据按终了日选取；行为仍在继续时填今天。早于今天的日期将写入决定书">
           <el-date-picker :id="id" v-model="model.actTo" value-format="YYYY-MM-DD" :disabled-date="(cell: Date) => dayOfCell(cell) > today()" />
         </FormField>
-        <FormField v-slot="{ id }" field="basisKey" label="依据" required hint="只能选罚款下限不超过当场处罚限额的档次">
+        <FormField v-slot="{ id }" field="basisKey" label="依据" required hint="仅可选择罚款下限不超过当场处罚限额的档次">
           <CausePicker :id="id" v-model="model.cause" :facts="model.facts" :act-day="data.clue.actTo" :element="data.clue.element"
             :suggested="data.clue.suggestedCauses" :form="model.party.form" :only="data.bases.map(one => one.key)" with-tiers>
             <template #typed>
@@ -100,7 +100,7 @@ async function openPenalty() {
                 <div class="more">
                   <el-input :id="typedId" v-model="model.violated" placeholder="违反的条款，例如：某条例第10条" />
                   <el-input v-model="model.basis" placeholder="处罚的条款，例如：某条例第30条" aria-label="处罚的条款" />
-                  <el-input v-model="model.decree" placeholder="依据是办法、规定时填写令号，例如：某省人民政府令第200号" aria-label="公布该规章的令号" maxlength="60" />
+                  <el-input v-model="model.decree" placeholder="依据为办法、规定时填写令号，例如：某省人民政府令第200号" aria-label="公布该规章的令号" maxlength="60" />
                 </div>
               </FormField>
               <PenaltyFields v-model="model.provides" field="provides" />
@@ -118,21 +118,21 @@ async function openPenalty() {
         <FormField v-slot="{ id }" field="rightsTold" label="告知" required>
           <el-checkbox :id="id" v-model="model.rightsTold">已说明事实、拟作的处罚和依据，并告知陈述、申辩权利</el-checkbox>
         </FormField>
-        <FormField v-slot="{ id }" field="statement" label="当事人的陈述、申辩" required hint="没有意见的也写明">
+        <FormField v-slot="{ id }" field="statement" label="当事人的陈述、申辩" required hint="无意见时也须注明">
           <el-input :id="id" v-model="model.statement" type="textarea" :rows="2" />
         </FormField>
         <FormField v-slot="{ id }" field="finding" label="是否采纳及理由" required><el-input :id="id" v-model="model.finding" /></FormField>
         <FormField v-slot="{ id }" field="receiver" label="签收人" required>
           <p class="line"><el-input :id="id" v-model="model.receiver" /><el-checkbox v-model="model.refusedToSign">拒绝签收</el-checkbox></p>
         </FormField>
-        <FormField v-if="model.fine" v-slot="{ id }" field="cash" label="当场收缴" :hint="`小额是 ${yuan(data.limits.cash)}以下；不选的由当事人到银行缴纳`">
+        <FormField v-if="model.fine" v-slot="{ id }" field="cash" label="当场收缴" :hint="`小额指 ${yuan(data.limits.cash)}以下；如不选择，由当事人到银行缴纳`">
           <el-select :id="id" v-model="model.ground" clearable placeholder="不当场收缴" :options="optionsOf(words.CashGround)" />
           <div v-if="model.ground" class="more">
             <el-input v-model="model.receiptNo" placeholder="财政专用票据号" aria-label="财政专用票据号" />
             <el-select v-if="model.ground === 'hardToCollect'" v-model="model.obstacle" placeholder="难以执行的原因" aria-label="难以执行的原因"
               :options="optionsOf(words.CashObstacle)" />
             <el-input v-if="model.ground !== 'small'" v-model="model.note" placeholder="具体情形" aria-label="具体情形" />
-            <el-date-picker v-if="model.ground === 'remote'" v-model="model.landsOn" value-format="YYYY-MM-DD" placeholder="在水上的：抵岸日期" aria-label="抵岸日期" />
+            <el-date-picker v-if="model.ground === 'remote'" v-model="model.landsOn" value-format="YYYY-MM-DD" placeholder="在水上收缴时的抵岸日期" aria-label="抵岸日期" />
           </div>
         </FormField>
       </FormPage>

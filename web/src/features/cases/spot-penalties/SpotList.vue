@@ -5,5 +5,5 @@ import { penaltyOf } from './spot'
 
 <template>
   <ListPage name="spot-penalties" path="/api/spot-penalties" search-for="文号、当事人" :row-path="row => `/spot-penalties/${row.id}`"
-    :looks="{ penalty: { text: penaltyOf } }" :empty="{ title: '暂无当场处罚', detail: '在已核实的线索或者已封存的检查笔录上点“当场处罚”。', from: '/clues' }" />
+    :looks="{ penalty: { text: penaltyOf } }" :empty="{ title: '暂无当场处罚', detail: '在已核实的线索或已封存的检查笔录上点击“当场处罚”。', from: '/clues' }" />
 </template>

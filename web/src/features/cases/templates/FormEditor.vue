@@ -68,10 +68,10 @@ function select(place: Selected) {
     <template #default="{ data }">
       <div class="bar">
         <el-radio-group v-model="view" aria-label="查看">
-          <el-radio-button value="form">设置各个空</el-radio-button>
+          <el-radio-button value="form">设置填写项</el-radio-button>
           <el-radio-button value="sample">预览</el-radio-button>
         </el-radio-group>
-        <el-select v-if="view === 'sample' && data.papers.length" v-model="paperId" clearable placeholder="用样例预览" aria-label="用哪份文书预览">
+        <el-select v-if="view === 'sample' && data.papers.length" v-model="paperId" clearable placeholder="用样例预览" aria-label="预览所用文书">
           <el-option v-for="one in data.papers" :key="one.id" :value="one.id" :label="one.number ?? `${one.title} ${one.printedOn}`" />
         </el-select>
         <el-button @click="perform(() => download(`/api/paper-templates/${id}/sample/pdf`, paperQuery))">样张 PDF</el-button>
@@ -82,7 +82,7 @@ function select(place: Selected) {
         <LoadState v-else :load="sample">
           <template #default="{ data: filled }">
             <div>
-              <p v-for="one in filled.conflicts" :key="one.text" class="faults">这份文书不能按此模板制作：{{ plainText(one.text) }}</p>
+              <p v-for="one in filled.conflicts" :key="one.text" class="faults">该文书不能按此模板制作：{{ plainText(one.text) }}</p>
               <PaperSheet v-bind="filled.sheet" />
             </div>
           </template>
@@ -96,19 +96,19 @@ function select(place: Selected) {
                 <button v-if="fault.line != null" type="button" class="as-link" @click="select({ line: fault.line })">查看</button>
               </li>
             </ul>
-            缺的内容，选给一个空，或者加印在某段之后。写错的文字，用鼠标选中后设为空。
+            缺少的内容可指定给填写项，或加印在某段之后。如固定文字有误，请用鼠标选中后设为填写项。
           </div>
-          <p v-else class="fine" role="status">依法须载明的内容齐全，固定文字与样例没有矛盾。</p>
-          <p v-if="!data.hasExample" class="hint">本局还没有制作过这种文书，现在只能整段填入。制作过一份以后，它的各个栏目也可以选。</p>
+          <p v-else class="fine" role="status">依法须载明的内容齐全，固定文字与样例无矛盾。</p>
+          <p v-if="!data.hasExample" class="hint">本局尚未制作过该类文书，目前只能整段填入。制作一份后，即可选择其中的各栏目。</p>
           <section v-if="marked">
-            <h4>选中了“{{ wordsOf(marked).slice(0, 30) }}”</h4>
+            <h4>已选中“{{ wordsOf(marked).slice(0, 30) }}”</h4>
             <el-button type="primary" @click="addBlank">设为空</el-button>
           </section>
           <template v-else-if="selected">
             <section v-if="blank">
-              <h4>这个空填什么</h4>
+              <h4>填写内容</h4>
               <FieldSelect :fields="data.fields" :value="blank.field" label="填入的内容" placeholder="留空手写" @choose="fillBlank($event, null)" />
-              <el-input v-model="fixedText" maxlength="500" placeholder="或者写固定文字" aria-label="固定文字" @change="fillBlank(null, fixedText || null)" />
+              <el-input v-model="fixedText" maxlength="500" placeholder="或填写固定文字" aria-label="固定文字" @change="fillBlank(null, fixedText || null)" />
               <p>
                 <button type="button" class="as-link" @click="fillBlank(null, null)">留空手写</button>
                 <button type="button" class="as-link" @click="fillBlank(null, '')">删去不印</button>
@@ -116,20 +116,20 @@ function select(place: Selected) {
               </p>
             </section>
             <section>
-              <h4>这一段</h4>
+              <h4>该段</h4>
               <el-checkbox :model-value="!!choice?.omitted" @change="changeLine({ omitted: !choice?.omitted })">不印（如填写说明）</el-checkbox>
-              <FieldSelect :fields="data.fields" :value="choice?.onlyWith" label="有这项内容才印" placeholder="有某项内容才印"
+              <FieldSelect :fields="data.fields" :value="choice?.onlyWith" label="有该内容时打印" placeholder="有指定内容时打印"
                 @choose="changeLine({ onlyWith: $event })" />
               <FieldSelect :fields="data.fields" :value="choice?.adds" label="段后加印" placeholder="段后加印一项内容" @choose="changeLine({ adds: $event })" />
             </section>
           </template>
-          <p v-else class="hint">绿色的空由系统填写，黄色的留给手写。点一个空或者“段”来修改；漏掉的空，用鼠标选中文字来添加。</p>
+          <p v-else class="hint">绿色填写项由系统填写，黄色填写项留作手写。点击填写项或“段”可修改；如有遗漏，请用鼠标选中文字添加。</p>
           <section>
-            <h4>表式里没有位置的内容</h4>
+            <h4>表式中无对应位置的内容</h4>
             <p class="hint">{{ isRecord ? '如告知情况、附件、拒签说明。' : '如第二种处罚、采纳的申辩、听证情况。' }}</p>
-            <el-radio-group :model-value="data.setup.rest" aria-label="没有位置的内容" @update:model-value="placeRest($event as Setup['rest'])">
+            <el-radio-group :model-value="data.setup.rest" aria-label="无对应位置的内容" @update:model-value="placeRest($event as Setup['rest'])">
               <el-radio value="beside">补印在相关内容旁边</el-radio>
-              <el-radio value="afterLine" :disabled="!selected">都补印在选中的一段之后</el-radio>
+              <el-radio value="afterLine" :disabled="!selected">全部补印在选中的一段之后</el-radio>
               <el-radio v-if="!isRecord" value="nowhere">不补印，拒绝制作并说明原因</el-radio>
             </el-radio-group>
           </section>

@@ -24,7 +24,7 @@ const editSeries = (one: Series) => { [editedSeries.value, open.value] = [one, t
     <template #default="{ data }">
       <PageTitle />
       <p class="hint">
-        每种文号每年连续编号，接在<RouterLink to="/opening/agency?field=numbers">启用本系统以前已用的文号</RouterLink>之后。修改格式只影响此后的文书，序号接着编。
+        每种文号每年连续编号，接在<RouterLink to="/opening/agency?field=numbers">启用本系统以前已用的文号</RouterLink>之后。修改格式仅影响此后的文书，序号继续顺延。
       </p>
       <div class="card rolls gap-above">
         <table class="ruled">
@@ -37,7 +37,7 @@ const editSeries = (one: Series) => { [editedSeries.value, open.value] = [one, t
               <td>{{ one.next }} <button v-if="session.may('legalReview')" type="button" class="as-link" @click="editSeries(one)">修改</button></td>
               <td>{{ one.last }}</td>
               <td>{{ one.cancelled }}</td>
-              <td><StateTag v-if="one.missing" :word="`缺 ${one.missing} 个`" tone="bad" /><template v-else>{{ one.last ? '没有缺号' : '尚未编号' }}</template></td>
+              <td><StateTag v-if="one.missing" :word="`缺 ${one.missing} 个`" tone="bad" /><template v-else>{{ one.last ? '暂无缺号' : '尚未编号' }}</template></td>
             </tr>
           </tbody>
         </table>

@@ -43,7 +43,7 @@ async function upload(file: File) {
   faults.value = []
   try {
     await showEdition((await call('POST', `/api/paper-templates/kinds/${code.value}`, form)).id)
-    showSuccess('已找出表式中的空。请逐个核对，看过预览再启用。')
+    showSuccess('已识别表式中的填写项。请逐个核对，预览后再启用。')
   }
   catch (thrown) {
     const problem = asProblem(thrown)
@@ -54,7 +54,7 @@ async function upload(file: File) {
 
 async function toggleEdition(edition: Edition) {
   const verb = edition.inForce ? '停用' : '启用'
-  if (!await confirmAction(`${verb}第${edition.number}版只影响此后制作的文书，已经制作的文书不变。`, verb)) return
+  if (!await confirmAction(`${verb}第${edition.number}版仅影响此后制作的文书，已制作的文书不变。`, verb)) return
   await perform(() => edition.inForce ? call('POST', `/api/paper-templates/${edition.id}/retire`) : call('POST', `/api/paper-templates/${edition.id}/enact`),
     `已${verb}`)
   await load.reload()
@@ -79,15 +79,15 @@ async function toggleEdition(edition: Edition) {
         <section class="card">
           <h2>{{ kind.name }}</h2>
           <div class="in-row gap-around">
-            上传省里或者本局的表式（.docx，不超过 2 MB），空白处不用改
+            上传省级或本局表式（.docx，不超过 2 MB），空白处无需修改
             <FileChoice id="template-file" :key="uploadCount" accept=".docx,.doc,.wps,.docm" @chosen="upload" />
             <button type="button" class="as-link" @click="perform(() => download(`/api/paper-templates/kinds/${code}/docx`))">下载现行模板</button>
           </div>
           <div v-if="faults.length" class="faults box-refused fault gap-below" role="alert">
-            <b>没有保存，请修改后再上传：</b>
+            <b>未保存，请修改后再上传：</b>
             <ul class="bulleted"><li v-for="fault in faults" :key="fault">{{ plainText(fault) }}</li></ul>
           </div>
-          <p v-if="!kind.editions.length" class="hint">尚未上传过，现在使用{{ stateOf(kind) === '内置' ? '内置版式（GB/T 9704）' : '通用模板' }}。</p>
+          <p v-if="!kind.editions.length" class="hint">尚未上传，当前使用{{ stateOf(kind) === '内置' ? '内置版式（GB/T 9704）' : '通用模板' }}。</p>
           <table v-else class="ruled">
             <thead><tr><th scope="col">版本</th><th scope="col">上传</th><th scope="col">状态</th><th scope="col">操作</th></tr></thead>
             <tbody>
@@ -109,7 +109,7 @@ async function toggleEdition(edition: Edition) {
           <template v-if="shownEdition">
             <h3 class="subheading">
               第{{ shownEdition.number }}版
-              <span class="hint">{{ shownEdition.putAt ? '这一版启用过，修改会另存为新的一版' : '修改随即保存，启用后生效' }}。每页左上角留给核验码。</span>
+              <span class="hint">{{ shownEdition.putAt ? '该版本曾经启用，修改将另存为新版本' : '修改自动保存，启用后生效' }}。每页左上角留给核验码。</span>
             </h3>
             <FormEditor :id="shownEdition.id" :key="code" :is-record="!kind.takesGeneral" @saved="showEdition" />
           </template>

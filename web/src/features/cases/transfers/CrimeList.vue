@@ -10,5 +10,5 @@ const commonStates = ['proposed', 'approved', 'delivered', 'received', 'declined
   <ListPage name="crime-transfers" path="/api/crime-transfers"
     :states="tabsOf(words.CrimeState).map(tab => ({ ...tab, hidden: !commonStates.includes(tab.key) }))"
     :row-path="row => `/crime-transfers/${row.id}`" :shows="['partyName', 'state', 'charge', 'recipient', 'dueAt', 'number']"
-    :empty="{ title: '没有涉嫌犯罪移送', detail: '移送由生态环境部门的承办人在案件页上提请，送出后公安机关和检察院才看得到。', from: '/cases' }" />
+    :empty="{ title: '暂无涉嫌犯罪移送', detail: '移送由生态环境部门的承办人在案件页上提请，送出后公安机关和检察院方可查看。', from: '/cases' }" />
 </template>

@@ -9,7 +9,7 @@ import { looksOf } from './looks'
 
 /** One claim for damage: its current stage, and every entry with its papers. */
 const id = String(useRoute().params.id)
-const stages = ['初步核查', '启动索赔', '鉴定评估', '磋商或者诉讼', '履行', '验收']
+const stages = ['初步核查', '启动索赔', '鉴定评估', '磋商或诉讼', '履行', '验收']
 const stageOf = { raised: 0, screened: 1, notStarted: 1, appraising: 2, negotiating: 3, suing: 3, lost: 3, performing: 4, performed: 5, accepted: 6 }
 const initialDate = (act: string) => ['start', 'decline', 'reject'].includes(act) ? {} : { on: today() }
 </script>

@@ -14,11 +14,11 @@ const isFormOpen = ref(false)
 
 <template>
   <p v-if="demand.transferId" class="in-row gap-above">
-    已提请移送。<RouterLink :to="`/crime-transfers/${demand.transferId}`">去报批、送出 ›</RouterLink><span class="hint">送出后在这里回复检察院。</span>
+    已提请移送。<RouterLink :to="`/crime-transfers/${demand.transferId}`">报批、送出 ›</RouterLink><span class="hint">送出后在此回复检察院。</span>
   </p>
   <div v-else-if="load.data.value" class="in-row gap-above">
     <el-button v-if="proposeAction" type="primary" :disabled="!!proposeAction.blocked" @click="isFormOpen = true">{{ proposeAction.word }}</el-button>
-    <span class="hint">{{ proposeAction?.blocked ?? `${proposeAction ? '' : '由承办人提请移送涉嫌犯罪；'}经批准送出后，在这里回复检察院。` }}</span>
+    <span class="hint">{{ proposeAction?.blocked ?? `${proposeAction ? '' : '由承办人提请移送涉嫌犯罪；'}经批准送出后，在此回复检察院。` }}</span>
     <RequestForm v-if="proposeAction" v-model:open="isFormOpen" :path="`/api/cases/${demand.caseId}/propose-crime-transfer`" :title="proposeAction.word"
       :verb="proposeAction.word" :known="proposeAction.knownPath"
       :extra-body="{ version: load.data.value.case.version }" :preview="proposeAction.previewPath" @done="emit('done')" @stale="load.reload()" />

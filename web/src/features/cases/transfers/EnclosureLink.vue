@@ -11,5 +11,5 @@ defineProps<{ path: string, item: Schemas['Enclosure'] }>()
     :title="item.sha256 ? `${item.kind === 'paper' ? '盖章前 Word 原件的 ' : ''}SHA-256 ${item.sha256}` : undefined">
     {{ plainText(item.name) }}
   </a>
-  <span v-else>{{ plainText(item.kind === 'excuse' ? `无。${item.name}` : `${item.name}（没有电子文件，另行移交）`) }}</span>
+  <span v-else>{{ plainText(item.kind === 'excuse' ? `无。${item.name}` : `${item.name}（无电子文件，另行移交）`) }}</span>
 </template>

@@ -18,7 +18,7 @@ watch(open, now => { if (now) void reload() })
 watch(grounds, now => {
   if (now?.length !== 0 || !open.value) return
   open.value = false
-  void ElMessageBox.alert('按行为发生时的法律，本案的案由没有行政拘留的规定，无需移送。如案由有误，请先改正案由。', '不能移送行政拘留')
+  void ElMessageBox.alert('按行为发生时的法律，本案的案由无行政拘留的规定，无需移送。如案由有误，请先改正案由。', '不能移送行政拘留')
 })
 watch(problem, now => { if (now) showProblem(now) })
 

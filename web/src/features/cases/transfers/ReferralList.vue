@@ -4,5 +4,5 @@ import ListPage from '@/ui/ListPage.vue'
 
 <template>
   <ListPage name="referrals" path="/api/referrals" :row-path="row => `/referrals/${row.id}`"
-    :empty="{ title: '没有移送其他机关的案件', detail: '不属于本机关管辖的，在案件页上点“移送其他机关”。', from: '/cases' }" />
+    :empty="{ title: '暂无移送其他机关的案件', detail: '如不属于本机关管辖，在案件页上点击“移送其他机关”。', from: '/cases' }" />
 </template>

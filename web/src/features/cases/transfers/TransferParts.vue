@@ -38,9 +38,9 @@ watch(() => props.track.version, () => void load.reload())
         <tr v-for="line in load.data.value.materials" :key="line.material">
           <th scope="row">{{ words.TransferMaterial[line.material].word }}</th>
           <td>
-            <b v-if="line.missing" class="missing fault">缺：{{ line.need === 'always' ? '须补充' : '须补充，或者说明没有的原因' }}</b>
+            <b v-if="line.missing" class="missing fault">缺：{{ line.need === 'always' ? '须补充' : '须补充，或说明缺失原因' }}</b>
             <el-button v-if="line.missing && !track.deliveredAt && session.may('investigateCases')" size="small" text @click="addMaterial(line.material)">
-              补上这项
+              补充该项
             </el-button>
             <p v-for="(item, at) in line.items" :key="at"><EnclosureLink :path="path" :item="item" /></p>
           </td>

@@ -17,7 +17,7 @@ const tab = ref('packages')
     <template #default="{ data }">
       <el-tabs v-model="tab">
         <el-tab-pane name="packages" label="数据目录和导出"><PackageDesk :tables="data.tables" /></el-tab-pane>
-        <el-tab-pane name="interfaces" label="给程序用的接口" lazy><InterfaceCards :has-views="data.hasViews" /></el-tab-pane>
+        <el-tab-pane name="interfaces" label="程序调用接口" lazy><InterfaceCards :has-views="data.hasViews" /></el-tab-pane>
       </el-tabs>
     </template>
   </LoadState>

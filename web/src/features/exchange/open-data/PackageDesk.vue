@@ -47,7 +47,7 @@ async function exportPackage() {
           <span>因子：<el-input v-model="factor" class="words" aria-label="因子" placeholder="如 氨氮、总磷" clearable /></span>
         </template>
         <el-button type="primary" :loading="isExporting" @click="exportPackage">导出数据包</el-button>
-        <span class="hint">一张表和它的字段说明，最多 {{ table.most / 10000 }} 万行；地区在页面顶部选择。在 Excel 里请用“从文本/CSV”导入。导出会记入审计。</span>
+        <span class="hint">包含一张表及其字段说明，最多 {{ table.most / 10000 }} 万行；地区在页面顶部选择。在 Excel 中请用“从文本/CSV”导入。导出将记入审计。</span>
       </div>
       <el-table :data="[...table.columns]" row-key="name" size="small">
         <TableColumn v-slot="{ row }" :of="table.columns" label="字段" width="230"><code class="code">{{ row.name }}</code></TableColumn>

@@ -59,7 +59,7 @@ async function copy(cell: Cell, place: number) {
 
 const number = ref(props.entry.outsideNumber ?? '')
 async function markEntered() {
-  if (!number.value && lastCopied.value < 0 && !await confirmAction('还没有复制任何一项，也没有填编号。确实已经录入对方系统了吗？', '已经录入')) return
+  if (!number.value && lastCopied.value < 0 && !await confirmAction('尚未复制任何一项，也未填写编号。是否确已录入对方系统？', '已录入')) return
   const body = { version: (await get(entryPath)).version, outsideNumber: number.value, seen: load.data.value?.digest ?? null }
   if (await perform(() => call('POST', `${entryPath}/enter`, body).then(() => true), '已登记')) emit('entered')
   else await load.reload().then(() => emit('stale'))
@@ -103,10 +103,10 @@ function openSupplyForm(cell: Cell) {
             <span class="heading"><i>{{ place + 1 }}</i>{{ plainText(cell.heading) }}</span>
             <span class="value">
               <span v-if="cell.text">{{ plainText(cell.word ? `${cell.word}（${cell.text}）` : cell.text) }}</span>
-              <span v-else class="hint">{{ isChanged(cell) ? '请在对方系统里清空' : '本系统没有这一项' }}</span>
+              <span v-else class="hint">{{ isChanged(cell) ? '请在对方系统中清空' : '本系统无此项' }}</span>
               <s v-if="cell.was" class="hint">{{ plainText(cell.was) }}</s>
               <b v-if="cell.fault">{{ plainText(cell.fault) }}</b>
-              <span v-if="cell.text && (cell.personal || cell.choices.length)" class="hint">{{ cell.personal ? '复制全文，留记录' : '下拉选择' }}</span>
+              <span v-if="cell.text && (cell.personal || cell.choices.length)" class="hint">{{ cell.personal ? '复制全文，留存记录' : '下拉选择' }}</span>
               <el-button v-if="cell.blank && isPending" link type="primary" :aria-label="`补填${plainText(cell.heading)}`"
                 @click="openSupplyForm(cell)">补填</el-button>
             </span>
@@ -117,18 +117,18 @@ function openSupplyForm(cell: Cell) {
           </li>
         </ol>
         <footer v-if="isPending">
-          <el-input v-model="number" aria-label="对方系统给的编号" placeholder="对方系统给的编号：提交后粘贴到这里" maxlength="100" @keydown.enter="number && markEntered()" />
+          <el-input v-model="number" aria-label="对方系统给的编号" placeholder="对方系统给的编号：提交后粘贴到此处" maxlength="100" @keydown.enter="number && markEntered()" />
           <el-button @click="openAttachForm">{{ isSmallWindow ? '截图' : '附回执截图' }}</el-button>
           <el-button type="primary" @click="markEntered">{{ entry.state === 'changed' ? '登记已更正' : '登记已录入' }}</el-button>
         </footer>
-        <p class="hint">登记后，搜这个编号能找到它；事项再有更正或者结案，会重新列入。栏目依据：{{ plainText(data.source) }}</p>
+        <p class="hint">登记后，可按该编号搜索；事项更正或结案后将重新列入。栏目依据：{{ plainText(data.source) }}</p>
         <PaperLinks :papers="data.papers" />
       </section>
     </template>
   </LoadState>
   <RequestForm v-model:open="isSupplyOpen" :path="`${entryPath}/supply`" title="补填" verb="保存" :overrides="overrides"
     :extra-body="{ heading: blankCell?.heading }"
-    :initial="{ text: blankCell?.personal ? '' : blankCell?.word ?? blankCell?.text ?? '' }" next="只用于这个事项。每次都相同的内容，请在报表里写成固定值。" @done="load.reload()" />
+    :initial="{ text: blankCell?.personal ? '' : blankCell?.word ?? blankCell?.text ?? '' }" next="仅用于该事项。每次均相同的内容，请在报表中设为固定值。" @done="load.reload()" />
   <RequestForm v-model:open="isAttachOpen" :path="`${entryPath}/enter`" title="附回执截图" verb="登记已录入" :initial="{ outsideNumber: number }"
     :extra-body="{ version, seen: load.data.value?.digest }" @done="emit('entered')" @stale="openAttachForm" />
 </template>

@@ -52,14 +52,14 @@ const dueToday = computed(() => entries.value.filter(one => !isLate(one) && date
   <LoadState :load="load">
     <template #default="{ data }">
       <h1 v-if="!smallWindowId" class="gap-below">
-        {{ data.total ? `还有 ${data.total} 条要录入外部系统` : '没有要录入外部系统的事项' }}{{ lateCount || dueToday ? '：' : ''
+        {{ data.total ? `还有 ${data.total} 条待录入外部系统` : '暂无待录入外部系统的事项' }}{{ lateCount || dueToday ? '：' : ''
         }}<span v-if="lateCount" class="bad">{{ lateCount }} 条已逾期</span>{{ lateCount && dueToday ? '，' : '' }}{{ dueToday ? `${dueToday} 条今天到期` : '' }}
       </h1>
       <div :class="smallWindowId ? 'small' : 'desk'">
         <section v-if="!smallWindowId" class="card open" aria-label="待录入">
           <header>
             <h2 class="grow">待录入</h2>
-            <el-checkbox v-if="mayCorrect" v-model="includeOthers">含他人承办的</el-checkbox>
+            <el-checkbox v-if="mayCorrect" v-model="includeOthers">含他人承办的事项</el-checkbox>
             <RouterLink to="/outside-entries?state=entered">已录 {{ data.counts?.entered ?? 0 }}</RouterLink>
           </header>
           <div class="rows">
@@ -70,12 +70,12 @@ const dueToday = computed(() => entries.value.filter(one => !isLate(one) && date
                 <span class="due"><DeadlineTag :due="entry.dueAt" /><span class="hint">{{ monthAndDay(dateText(entry.dueAt)) }}</span></span>
                 <span>
                   <b>{{ plainText(entry.party || entry.title) }}</b>
-                  <span v-if="entry.changes" class="changed caution small-text">录入后改过{{ plainText(entry.changes) }}，对方系统也要改</span>
+                  <span v-if="entry.changes" class="changed caution small-text">录入后修改过{{ plainText(entry.changes) }}，须同步修改对方系统</span>
                   <span v-else class="hint">{{ plainText(`${entry.title} · ${entry.persons || '负责上报的人员'}`) }}</span>
                 </span>
               </button>
             </template>
-            <p v-if="data.total > data.items.length" class="hint">这里是最急的 {{ data.items.length }} 条，其余的在“全部录入事项”里。</p>
+            <p v-if="data.total > data.items.length" class="hint">此处显示最紧急的 {{ data.items.length }} 条，其余见“全部录入事项”。</p>
           </div>
           <footer class="hint">须录入的系统和时限，由本局按上级要求设定 <RouterLink class="unbroken" to="/outside-systems">查看设定 ›</RouterLink></footer>
         </section>
@@ -87,7 +87,7 @@ const dueToday = computed(() => entries.value.filter(one => !isLate(one) && date
               :to="`/outside-entries/${chosenEntry.id}`">办理记录和其他操作</RouterLink></p>
             <CopySheet v-if="mayCorrect" :key="chosenEntry.id" :entry="chosenEntry" @entered="load.reload()" @stale="load.reload()" />
           </template>
-          <EmptyState v-else kind="empty" title="暂无待录入的事项" detail="在“外部系统名录”写明本局须录入哪些系统以后，每个案件、每次检查都会列在这里，并按对方的栏目排好供复制。">
+          <EmptyState v-else kind="empty" title="暂无待录入的事项" detail="在“外部系统名录”中设定本局须录入的系统后，每个案件、每次检查均在此列出，并按对方的栏目排列，供复制。">
             <PageButton to="/outside-systems" />
           </EmptyState>
         </section>

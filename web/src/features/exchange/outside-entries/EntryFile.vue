@@ -28,7 +28,7 @@ async function openNextEntry() {
     ]">
     <template #default="{ thing, reload }">
       <p class="way gap-around">
-        <b v-if="thing.changes" class="caution">录入后改过{{ plainText(thing.changes) }}，对方系统也要改。</b>
+        <b v-if="thing.changes" class="caution">录入后修改过{{ plainText(thing.changes) }}，须同步修改对方系统。</b>
         <RouterLink :to="thing.path">打开事项</RouterLink>
       </p>
       <p v-if="thing.fileIds.length" class="way gap-around">回执截图 <FileLinks :ids="thing.fileIds" /></p>

@@ -31,10 +31,10 @@ function openForm(form: string, set?: Schemas['SetOutsideSystemRequest']) {
 <template>
   <article class="card systems">
     <PageTitle />
-    <p class="hint gap-around">须录入的系统和时限，由本局按上级的要求设定。清鉴不代您登录或者提交。</p>
+    <p class="hint gap-around">须录入的系统和时限，由本局按上级的要求设定。清鉴不代您登录或提交。</p>
     <LoadState :load="load">
       <template #default="{ data }">
-        <p v-if="!data.systems.length" class="row">还没有设定。请在下面选择本局须录入的系统。</p>
+        <p v-if="!data.systems.length" class="row">尚未设定。请在下方选择本局须录入的系统。</p>
         <div v-for="{ area, own, set, personName } in data.systems" :key="set.form + area" class="row">
           <span>
             <b>{{ plainText(set.form) }}</b> <StateTag v-bind="set.stopped ? { word: '已停用', tone: 'paused' } : { word: '在用', tone: 'good' }" /><br>
@@ -46,11 +46,11 @@ function openForm(form: string, set?: Schemas['SetOutsideSystemRequest']) {
           <el-button v-if="mayConfigure" @click="openForm(set.form, set)">{{ own ? '修改' : '本局另行设定' }}</el-button>
         </div>
         <template v-if="mayConfigure">
-          <h2 class="gap-above">还可以选</h2>
-          <p class="hint gap-around">名称带“示例”的不是官方模板。栏目与对方不同的，在<RouterLink to="/upward-forms">上报报表</RouterLink>下载、修改后添加，再选它。</p>
+          <h2 class="gap-above">其他可选系统</h2>
+          <p class="hint gap-around">名称带“示例”的报表非官方模板。如栏目与对方不同，请在<RouterLink to="/upward-forms">上报报表</RouterLink>下载、修改后添加，再选用。</p>
           <div v-for="{ form } in unusedForms" :key="form" class="row">
             <span>{{ plainText(form) }}</span>
-            <el-button :aria-label="`本局要录${plainText(form)}`" @click="openForm(form)">本局要录</el-button>
+            <el-button :aria-label="`本局须录入${plainText(form)}`" @click="openForm(form)">本局须录入</el-button>
           </div>
         </template>
       </template>

@@ -43,14 +43,14 @@ const overrides = computed<FieldOverrides>(() => ({
     <LoadState :load="load">
       <template #default="{ data }">
         <h2 class="gap-above">上级下发的表格</h2>
-        <p v-if="!data.workbooks.length" class="hint">暂无表格。点击“添加报表”，原样上传上级的空白Excel表格，以后每期可直接下载填好的表格。</p>
+        <p v-if="!data.workbooks.length" class="hint">暂无表格。点击“添加报表”，原样上传上级的空白Excel表格，此后每期可直接下载填好的表格。</p>
         <p v-for="form in data.workbooks" :key="form.id" class="workbook">
           <RouterLink :to="`/upward-forms/${form.id}`"><b>{{ plainText(form.name) }}</b></RouterLink>
           <span class="hint">{{ words.Rhythm[form.rhythm].word }}报送，第{{ form.edition }}版{{ form.mine ? '' : '，由上级设置' }}</span>
         </p>
         <h2 class="gap-above">导入上级平台的报表</h2>
         <p class="hint">
-          用于分批上报并接收回执。下载一张报表，按本省平台的模板改好列名、代码和必填项后上传。
+          用于分批上报并接收回执。下载一张报表，按本省平台的模板修改列名、代码和必填项后上传。
           <template v-if="session.may('readPublicity')">处罚决定的双公示在<RouterLink to="/credit-batches">信用报送</RouterLink>办理。</template>
         </p>
         <details v-for="form in data.forms" :key="form.name">
@@ -60,7 +60,7 @@ const overrides = computed<FieldOverrides>(() => ({
           </summary>
           <p>
             依据：{{ plainText(form.source) }}
-            <el-button size="small" @click="perform(() => download('/api/upward-forms/sheet', { name: form.name }))">下载这张报表</el-button>
+            <el-button size="small" @click="perform(() => download('/api/upward-forms/sheet', { name: form.name }))">下载该报表</el-button>
             <el-button v-if="session.may('reportUpward')" size="small" @click="uploadColumns(form)">上传改好的列</el-button>
           </p>
           <FormColumns :form="form" />
@@ -68,7 +68,7 @@ const overrides = computed<FieldOverrides>(() => ({
       </template>
     </LoadState>
     <RequestForm v-if="isAddOpen" v-model:open="isAddOpen" path="/api/upward-forms" title="上传改好的列" verb="保存报表" :overrides="overrides" :initial="initial"
-      next="已经定稿的批次仍用原来的版本。" @done="load.reload()">
+      next="已定稿的批次仍使用原版本。" @done="load.reload()">
       <template #default="{ body }"><FormPreview :body="body" /></template>
     </RequestForm>
   </article>

@@ -31,29 +31,29 @@ async function preview() {
   tableFile.value = await perform(() => fetchFile(`/api/parcels/${id}/table`))
 }
 const waitingCount = computed(() => contents.data.value?.rows.counts?.waiting ?? 0)
-const confirm = computed(() => (waitingCount.value ? `还有 ${waitingCount.value} 条没有导入。办结后不能再导入，发送方也不会自动再报。仍要办结吗？` : '回执已经交给发送方了吗？'))
+const confirm = computed(() => (waitingCount.value ? `还有 ${waitingCount.value} 条未导入。办结后无法再导入，发送方也不会自动再报。是否仍办结？` : '回执是否已交给发送方？'))
 </script>
 
 <template>
   <WorkflowPage :path="`/api/parcels/${id}`" topic="parcels" :title="one => `${one.formName} 第${one.number}号`" :subtitle="one => one.sender"
     :state="one => words.ParcelState[one.state]" :looks="{ finish: { confirm } }"
-    :facts="one => [['核验', '签名、内容和序号都已核验'], ['内容', `${one.subject} ${one.count} 条`], ['对方的批次', one.batch], ['制成', shortText(one.packedAt)],
+    :facts="one => [['核验', '签名、内容和序号均已核验'], ['内容', `${one.subject} ${one.count} 条`], ['对方的批次', one.batch], ['制成', shortText(one.packedAt)],
       ['接收', shortText(one.receivedAt)], ['摘要', one.sha256.slice(0, 16)]]">
     <LoadState v-if="mayHandle" :load="contents">
       <template #default="{ data }">
-        <p v-if="data.ofPartner" class="ways hint">{{ waitingCount ? `正在登记，还有 ${waitingCount} 条，可以先离开本页。` : '线索已列入线索核查，对方的签收和结果已记在各线索上。' }}本局的签收随下一个交换包发回。</p>
+        <p v-if="data.ofPartner" class="ways hint">{{ waitingCount ? `正在登记，还有 ${waitingCount} 条，可先离开本页。` : '线索已列入线索核查，对方的签收和结果已记在各线索上。' }}本局的签收随下一个交换包发回。</p>
         <p v-else class="ways no-print">
           <el-button v-if="waitingCount && session.may('editSources')" type="primary" @click="preview">预览并导入</el-button>
           <el-button @click="perform(() => download(`/api/parcels/${id}/receipt`))">下载回执</el-button>
           <el-button v-if="!data.imports || waitingCount" @click="perform(() => download(`/api/parcels/${id}/table`))">
             {{ data.imports ? '下载待导入的行' : '下载表格' }}
           </el-button>
-          <span v-if="!data.imports" class="hint">这类内容只留存和查看，不写入本系统的档案。</span>
-          <span v-else-if="waitingCount" class="hint">待导入的行由管理企业档案的人员导入，导入以前不写入回执。</span>
+          <span v-if="!data.imports" class="hint">此类内容仅供留存和查看，不写入本系统的档案。</span>
+          <span v-else-if="waitingCount" class="hint">待导入的行由管理企业档案的人员导入，导入前不写入回执。</span>
         </p>
         <ImportPage v-if="tableFile" opens="enterprises" :brought="tableFile" />
         <RowShares v-model="state" :counts="data.rows.counts" :states="words.ParcelRowState" />
-        <el-table :data="data.rows.items" empty-text="没有这样的行">
+        <el-table :data="data.rows.items" empty-text="暂无相应的行">
           <TableColumn v-slot="{ row }" :of="data.rows.items" label="处理情况" min-width="150">
             <StateTag v-bind="words.ParcelRowState[row.state]" /> {{ plainText(row.reason) }}
             <RouterLink v-if="row.path" :to="row.path">打开线索</RouterLink>

@@ -17,7 +17,7 @@ useLive(['upward-batches', 'clues'], () => void reload())
 const lowerSenders = computed(() => data.value?.senders.filter(one => !one.form) ?? [])
 const partners = computed(() => data.value?.senders.filter(one => one.form) ?? [])
 async function removeSender(sender: Schemas['KnowSenderSender']) {
-  if (!await confirmAction(`移除${sender.name}后，不再接收它的交换包；已经收到的保留。`, '移除')) return
+  if (!await confirmAction(`移除${sender.name}后，不再接收其交换包；已收到的交换包予以保留。`, '移除')) return
   await perform(() => call('DELETE', `/api/parcel-senders/${sender.id}`), '已移除')
   await reload()
 }
@@ -27,16 +27,16 @@ async function removeSender(sender: Schemas['KnowSenderSender']) {
   <section v-if="data" class="senders" aria-label="发送方">
     <p>
       <b>下级的发送方</b>
-      <span v-if="!lowerSenders.length" class="hint">暂无。登记以后才能接收它的交换包。</span>
+      <span v-if="!lowerSenders.length" class="hint">暂无。登记后方可接收其交换包。</span>
       <el-tag v-for="one in lowerSenders" :key="one.id" :closable="session.may('reportUpward')" @close="removeSender(one)">
         {{ plainText(one.name) }}（{{ dayText(one.knownAt) }} 登记）
       </el-tag>
-      <RequestButton path="/api/parcel-senders" word="登记发送方" size="small" permission="reportUpward" next="同一区划再次登记，即更换它的公钥。" @done="reload" />
+      <RequestButton path="/api/parcel-senders" word="登记发送方" size="small" permission="reportUpward" next="同一区划再次登记，即更换其公钥。" @done="reload" />
     </p>
     <p>
       <b>外地的协作单位</b>
-      <span v-if="!partners.length" class="hint">暂无。对方也用本系统的，互相登记以后，移送的线索和办理结果用交换包往来。</span>
-      <RequestButton path="/api/parcel-senders/partners" word="登记协作单位" size="small" permission="reportUpward" next="对方也要登记本局。同一区划再次登记，即更换它的公钥。"
+      <span v-if="!partners.length" class="hint">暂无。如对方也使用本系统，互相登记后，移送的线索和办理结果通过交换包传递。</span>
+      <RequestButton path="/api/parcel-senders/partners" word="登记协作单位" size="small" permission="reportUpward" next="对方也须登记本局。同一区划再次登记，即更换其公钥。"
         @done="reload" />
     </p>
     <p v-for="one in partners" :key="one.id">

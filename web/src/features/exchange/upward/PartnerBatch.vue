@@ -16,10 +16,10 @@ async function openBatch() {
 </script>
 
 <template>
-  <span v-if="!partner.waiting && !partner.batchId" class="hint">没有待发的线索和结果</span>
+  <span v-if="!partner.waiting && !partner.batchId" class="hint">暂无待发的线索和结果</span>
   <span v-else>
-    <b class="waits">{{ partner.batchId ? '有一批还没有制成交换包' : `${partner.waiting} 条线索或者结果待发` }}</b>
-    <el-button v-if="maySend" size="small" type="primary" @click="openBatch">{{ partner.batchId ? '接着办' : '发交换包' }}</el-button>
+    <b class="waits">{{ partner.batchId ? '有一批尚未制成交换包' : `${partner.waiting} 条线索或结果待发` }}</b>
+    <el-button v-if="maySend" size="small" type="primary" @click="openBatch">{{ partner.batchId ? '继续办理' : '发交换包' }}</el-button>
     <span v-else class="hint">由负责上报的人员发出</span>
   </span>
 </template>

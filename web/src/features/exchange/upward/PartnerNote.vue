@@ -16,7 +16,7 @@ const partner = computed(() => load.data.value?.senders.find(one => one.form && 
 
 <template>
   <p v-if="partner" class="note no-print gap-around">
-    与{{ plainText(partner.name) }}用交换包往来：<PartnerBatch :partner="partner" /><br>
-    <span class="hint">签收和结果随包带回，不用手工登记。手工登记过签收的线索，不再随包发出。</span>
+    与{{ plainText(partner.name) }}通过交换包往来：<PartnerBatch :partner="partner" /><br>
+    <span class="hint">签收和结果随包带回，无需手工登记。手工登记过签收的线索，不再随包发出。</span>
   </p>
 </template>

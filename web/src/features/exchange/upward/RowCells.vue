@@ -30,7 +30,7 @@ function openSupplyForm(cell: Schemas['ReadUpwardRowsCell']) {
       <el-descriptions :column="1" border size="small">
         <el-descriptions-item v-for="cell in data.cells" :key="cell.heading" :label="plainText(cell.heading)">
           <span :class="{ hint: !cell.text }">{{ plainText(cell.text) || '未填' }}</span>
-          <span v-if="cell.pending" class="caution">（{{ cell.supplied ? `已补填“${plainText(cell.supplied)}”` : '已撤回补填' }}，重新核对或者生成下一批时生效）</span>
+          <span v-if="cell.pending" class="caution">（{{ cell.supplied ? `已补填“${plainText(cell.supplied)}”` : '已撤回补填' }}，重新核对或生成下一批时生效）</span>
           <span v-else-if="cell.blank && cell.supplied">（补填{{ cell.supplied === cell.text ? '' : `：${plainText(cell.supplied)}` }}）</span>
           <el-button v-if="cell.blank && data.maySupply" link type="primary" :aria-label="`补填${cell.heading}`" @click="openSupplyForm(cell)">补填</el-button>
         </el-descriptions-item>
@@ -39,5 +39,5 @@ function openSupplyForm(cell: Schemas['ReadUpwardRowsCell']) {
   </LoadState>
   <RequestForm v-model:open="isFormOpen" :path="`/api/upward-rows/${id}/supply`" title="补填" verb="保存" :overrides="overrides"
     :extra-body="{ heading: chosenCell?.heading }"
-    :initial="{ text: chosenCell?.supplied ?? '' }" next="只用于这张报表，以后每次上报都带上。档案里有这一项的，请改在档案里。" @done="load.reload()" />
+    :initial="{ text: chosenCell?.supplied ?? '' }" next="仅用于该报表，此后每次上报均自动带入。如档案中有该项，请在档案中修改。" @done="load.reload()" />
 </template>

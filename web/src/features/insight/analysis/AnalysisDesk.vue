@@ -46,7 +46,7 @@ const isPinOpen = ref(false)
     <span class="end" />
     <ShareButton :to="{ path: route.path, query: addressOf(fullQuery) }" />
     <FileButton :save="format => download('/api/analysis/file', { ...asked(fullQuery), format })" />
-    <el-button type="primary" :disabled="!answer || Boolean(problem)" @click="isPinOpen = true">放到看板</el-button>
+    <el-button type="primary" :disabled="!answer || Boolean(problem)" @click="isPinOpen = true">添加到看板</el-button>
   </header>
   <div class="desk">
     <aside class="card no-print" aria-label="问题">
@@ -54,7 +54,7 @@ const isPinOpen = ref(false)
     </aside>
     <section class="card answer" aria-label="结果" :aria-busy="loading">
       <EmptyState v-if="problem" kind="nothing-found" :title="problem.title" :code="problem.code">
-        <el-button v-if="problem.code === 'analysis-area'" @click="scope = divisions.scope">改看本辖区</el-button>
+        <el-button v-if="problem.code === 'analysis-area'" @click="scope = divisions.scope">切换至本辖区</el-button>
       </EmptyState>
       <el-skeleton v-else-if="!answer" :rows="8" animated />
       <template v-else>

@@ -16,7 +16,7 @@ const AnswerChart = defineAsyncComponent(() => import('./AnswerChart.vue'))
   <AnswerFigures v-if="answer.shape === 'figure'" :answer="answer" />
   <AnswerNames v-else-if="answer.shape === 'names'" :answer="answer" />
   <AnswerTable v-else-if="answer.shape === 'table'" :answer="answer" />
-  <p v-else-if="!answer.plot.series.some(one => one.cells.some(cell => cell?.rows))" class="nothing hint">这个范围内没有记录，可以换一个时段或者地区。</p>
+  <p v-else-if="!answer.plot.series.some(one => one.cells.some(cell => cell?.rows))" class="nothing hint">该范围内无记录，请更换时段或地区。</p>
   <AnswerPivot v-else-if="answer.shape === 'pivot'" :answer="answer" />
   <AnswerMap v-else-if="answer.shape === 'map'" :answer="answer" />
   <AnswerChart v-else :answer="answer" />

@@ -17,16 +17,16 @@ const occurred = () => load.data.value?.groups.map(group => group.members[0]!) ?
 const members = () => [...occurred(), ...props.known?.filter(one => !occurred().some(other => other.key === one.key)) ?? []]
 const options = () => [
   ...members().map(one => ({ value: one.key, label: one.name })),
-  ...props.condition.members.filter(key => !members().some(one => one.key === key)).map(value => ({ value, label: '本时段没有记录的一项' })),
+  ...props.condition.members.filter(key => !members().some(one => one.key === key)).map(value => ({ value, label: '本时段无记录的项目' })),
 ]
 </script>
 
 <template>
   <div class="condition">
     <span>{{ title }}是</span>
-    <button type="button" class="as-link" :aria-label="`去掉条件：${title}`" @click="emit('remove')">去掉</button>
-    <el-select-v2 :model-value="condition.members" :options="options()" multiple filterable :aria-label="`${title}是`" placeholder="任选一项或者几项"
-      :no-data-text="load.problem.value?.title ?? '这个时段没有记录'" @update:model-value="(chosen: string[]) => emit('choose', chosen)" />
+    <button type="button" class="as-link" :aria-label="`移除条件：${title}`" @click="emit('remove')">移除</button>
+    <el-select-v2 :model-value="condition.members" :options="options()" multiple filterable :aria-label="`${title}是`" placeholder="可选择一项或多项"
+      :no-data-text="load.problem.value?.title ?? '该时段无记录'" @update:model-value="(chosen: string[]) => emit('choose', chosen)" />
   </div>
 </template>
 

@@ -75,11 +75,11 @@ const topOptions = [0, 5, 10, 20]
         <el-radio-button v-for="({ word }, key) in words.AnalysisCompare" :key="key" :value="key">{{ word }}</el-radio-button>
       </el-radio-group>
     </template>
-    <p v-else class="hint">这项数据是现状，不分时段。</p>
+    <p v-else class="hint">该数据为现状数据，不分时段。</p>
     <div v-if="groupKeys.length" class="pair more">
       <el-checkbox :model-value="question.share" @update:model-value="on => change({ share: Boolean(on) })">占比</el-checkbox>
       <el-checkbox :model-value="question.rank" @update:model-value="on => change({ rank: Boolean(on) })">名次</el-checkbox>
-      <el-select :model-value="question.top" aria-label="只看前几项" @update:model-value="(top: number) => change({ top })">
+      <el-select :model-value="question.top" aria-label="仅显示前几项" @update:model-value="(top: number) => change({ top })">
         <el-option v-for="top in topOptions" :key="top" :value="top" :label="top ? `前 ${top} 项` : '全部'" />
       </el-select>
     </div>

@@ -13,7 +13,7 @@ const id = String(useRoute().params.id)
     :looks="{ takeDown: { danger: true } }">
     <template #default="{ thing }">
       <p class="text">{{ plainText(thing.text) }}</p>
-      <p v-if="thing.state === 'ran'">公告期已满。请在案件中登记送达：方式选公告送达，日期填本公告的发布日期。</p>
+      <p v-if="thing.state === 'ran'">公告期已满。请在案件中登记送达：方式选择公告送达，日期填写本公告的发布日期。</p>
       <p><RouterLink :to="`/cases/${thing.caseId}`">案件</RouterLink></p>
     </template>
   </WorkflowPage>

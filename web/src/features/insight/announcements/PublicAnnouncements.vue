@@ -7,7 +7,7 @@ import PublicList, { type PublicQuery } from '@/ui/PublicList.vue'
 <template>
   <h1>听证和送达公告</h1>
   <PublicList v-slot="{ rows }" :read="(query: PublicQuery) => get('/api/public/announcements', query)" label="查找公告" example="当事人名称、文号"
-    empty="现在没有公告。公开举行的听证和以公告方式送达的文书在这里公布，到期撤下。">
+    empty="暂无公告。公开举行的听证和以公告方式送达的文书在此公布，到期撤下。">
     <article v-for="row in rows" :key="row.id" class="card">
       <h2>{{ plainText(row.title) }}</h2>
       <p class="text">{{ plainText(row.text) }}</p>

@@ -61,7 +61,7 @@ async function save() {
   <header class="head">
     <el-input v-model="title" maxlength="40" aria-label="看板名称" class="title" />
     <el-select v-model="period" aria-label="默认时段" class="period">
-      <el-option v-for="[key, { word }] in periods" :key="key" :value="key" :label="`默认看${word}`" />
+      <el-option v-for="[key, { word }] in periods" :key="key" :value="key" :label="`默认显示${word}`" />
     </el-select>
     <el-button @click="editIndex = layout.length">添加分析</el-button>
     <el-dropdown trigger="click" @command="(block: string) => putPiece({ title: '', width: 6, height: 2, question: null, ownPeriod: false, block })">
@@ -78,7 +78,7 @@ async function save() {
   <div ref="grid" class="board" tabindex="-1">
     <BoardPiece v-for="({ key, piece }, at) in layout" :key="key" :piece="piece" :days="{ period, from: null, to: null }" @dragover.prevent
       @drop.prevent="move(dragIndex, at)">
-      <div class="tools" role="group" :aria-label="nameOf(at)" draggable="true" title="可拖到另一块的位置" @dragstart="dragIndex = at" @dragend="dragIndex = -1">
+      <div class="tools" role="group" :aria-label="nameOf(at)" draggable="true" title="可拖动调整位置" @dragstart="dragIndex = at" @dragend="dragIndex = -1">
         <el-button :icon="ArrowLeft" size="small" aria-label="前移" title="前移" @click="move(at, at - 1)" />
         <el-button :icon="ArrowRight" size="small" aria-label="后移" title="后移" @click="move(at, at + 1)" />
         <select v-model.number="piece.width" aria-label="宽度"><option v-for="(word, width) in widths" :key="width" :value="width">{{ word }}</option></select>
@@ -91,7 +91,7 @@ async function save() {
       </div>
     </BoardPiece>
   </div>
-  <EmptyState v-if="!layout.length" kind="empty" title="从上面添加第一块" detail="分析可以是数字、图表、表格或者地图；总览的板块随时更新，但不进报告。" />
+  <EmptyState v-if="!layout.length" kind="empty" title="请从上方添加板块" detail="分析可显示为数字、图表、表格或地图；总览的板块随时更新，但不写入报告。" />
   <PieceDialog v-if="editIndex !== undefined" :piece="layout[editIndex]?.piece" :period="period" @take="piece => putPiece(piece, editIndex)"
     @close="editIndex = undefined" />
 </template>

@@ -40,7 +40,7 @@ async function copy({ title, period, pieces }: Board) {
   if (newBoard) await router.push(pathOf(newBoard.id))
 }
 async function remove(board: Board) {
-  if (!await confirmAction(`删除看板“${board.title}”？别人拿到的网址随之失效，定时报告不再生成；已经生成的报告保留。`, '删除')) return
+  if (!await confirmAction(`删除看板“${board.title}”？已分享的网址随之失效，定时报告不再生成；已生成的报告保留。`, '删除')) return
   isRemoving.value = true
   if (await perform(() => boards.remove(board.id).then(() => true), '已删除')) await router.push('/analysis')
   else isRemoving.value = false
@@ -56,7 +56,7 @@ async function remove(board: Board) {
           <h1>{{ plainText(data.title) }}</h1>
           <PeriodPicker v-if="hasQuestions" v-model="days" />
           <span class="hint end">{{ divisions.chosenName }} · {{ data.mine ? '我的看板' : data.ownerName ? `${plainText(data.ownerName)}的看板` : '内置模板' }}</span>
-          <el-button v-if="!isHome" @click="perform(() => boards.chooseHome(id === 'overview' ? '' : id), '今日总览改为这个看板')">设为我的总览</el-button>
+          <el-button v-if="!isHome" @click="perform(() => boards.chooseHome(id === 'overview' ? '' : id), '今日总览改为该看板')">设为我的总览</el-button>
           <el-button v-else-if="boards.home" @click="perform(() => boards.chooseHome(''), '已恢复默认总览')">恢复默认总览</el-button>
           <ShareButton :to="{ path: '/analysis', query: { ...query, board: id } }" />
           <template v-if="hasQuestions">
@@ -64,14 +64,14 @@ async function remove(board: Board) {
             <el-button @click="isScheduleOpen = true">定时报告</el-button>
           </template>
           <el-button v-if="data.mine" type="primary" @click="isArranging = true">编排</el-button>
-          <el-button v-else @click="copy(data)">复制为我的</el-button>
+          <el-button v-else @click="copy(data)">复制到我的看板</el-button>
         </header>
         <p v-if="caveat" class="hint caveat">{{ caveat }}</p>
         <div v-if="data.pieces.length" class="board">
           <BoardPiece v-for="(piece, at) in data.pieces" :key="`${data.version}-${at}`" :piece="piece" :days="days"
             @caveat="(title: string, note: string) => { caveats[at] = { title, note } }" />
         </div>
-        <EmptyState v-else kind="empty" title="看板暂无内容" detail="可以放数字、图表、地图，也可以放总览里的板块。">
+        <EmptyState v-else kind="empty" title="看板暂无内容" detail="可添加数字、图表、地图或总览中的板块。">
           <el-button v-if="data.mine" type="primary" @click="isArranging = true">开始编排</el-button>
         </EmptyState>
       </template>

@@ -18,7 +18,7 @@ watch(() => boards.changes, reload)
 const formats = [['docx', 'Word'], ['xlsx', 'Excel']] as const
 
 async function stopSchedule(one: Schemas['ManageSchedulesView']) {
-  if (!await confirmAction(`不再${words.Rhythm[one.rhythm].word}生成“${one.title}”？已经生成的报告保留。`, '停止')) return
+  if (!await confirmAction(`不再${words.Rhythm[one.rhythm].word}生成“${one.title}”？已生成的报告保留。`, '停止')) return
   await perform(() => call('DELETE', `/api/board-schedules/${one.id}`), '已停止')
   await reload()
 }
@@ -26,8 +26,8 @@ async function stopSchedule(one: Schemas['ManageSchedulesView']) {
 
 <template>
   <ListPage name="board-issues" path="/api/board-issues" :by-division="false" search-for="报告名称" :row-path="row => `/board-issues/${row.id}`"
-    :empty="{ title: '尚未生成过报告', detail: '请在“执法统计”中打开周报、月报或其他看板，再点击“定时报告”。' }">
-    <template #actions><el-button type="primary" @click="$router.push('/analysis')">选看板或者模板</el-button></template>
+    :empty="{ title: '尚未生成报告', detail: '请在“执法统计”中打开周报、月报或其他看板，再点击“定时报告”。' }">
+    <template #actions><el-button type="primary" @click="$router.push('/analysis')">选择看板或模板</el-button></template>
     <template #above>
       <ul v-if="schedules?.length" aria-label="我的定时">
         <li v-for="one in schedules" :key="one.id" class="card">

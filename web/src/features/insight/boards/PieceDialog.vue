@@ -23,12 +23,12 @@ const save = async () => emit('take', { ...props.piece ?? pieceOf(model.value.qu
 </script>
 
 <template>
-  <ActionDialog v-model="model" :open="true" :title="piece ? '修改分析' : '添加分析'" verb="放到看板" :save="save" @update:open="emit('close')">
-    <FormField v-slot="{ id }" field="title" label="标题"><el-input :id="id" v-model="model.title" maxlength="40" placeholder="不填就用指标的名称" /></FormField>
+  <ActionDialog v-model="model" :open="true" :title="piece ? '修改分析' : '添加分析'" verb="添加到看板" :save="save" @update:open="emit('close')">
+    <FormField v-slot="{ id }" field="title" label="标题"><el-input :id="id" v-model="model.title" maxlength="40" placeholder="默认使用指标名称" /></FormField>
     <LoadState :load="datasets">
       <template #default="{ data }"><QuestionForm v-model="model.question" :datasets="data" :timeless="!model.ownPeriod" /></template>
     </LoadState>
-    <el-checkbox v-model="model.ownPeriod">用自己的时段，不跟随看板</el-checkbox>
+    <el-checkbox v-model="model.ownPeriod">使用独立时段，不跟随看板</el-checkbox>
     <template #beside>
       <div class="preview">
         <ShapePicker v-model="model.question.shape" />

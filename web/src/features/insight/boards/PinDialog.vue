@@ -27,7 +27,7 @@ async function save() {
 </script>
 
 <template>
-  <ActionDialog v-model="model" v-model:open="open" title="放到看板" verb="保存" next="看板可以分享、导出，也可以定时生成报告" :save="save">
+  <ActionDialog v-model="model" v-model:open="open" title="添加到看板" verb="保存" next="看板可分享、导出，也可定时生成报告" :save="save">
     <FormField v-slot="{ id }" field="boardId" label="放到">
       <el-select :id="id" v-model="model.boardId">
         <el-option value="new" label="新建看板" />
@@ -37,7 +37,7 @@ async function save() {
     <FormField v-if="model.boardId === 'new'" v-slot="{ id }" field="title" label="看板名称" required>
       <el-input :id="id" v-model="model.title" maxlength="40" />
     </FormField>
-    <FormField v-slot="{ id }" field="heading" label="这一块的标题"><el-input :id="id" v-model="model.heading" maxlength="40" /></FormField>
-    <el-checkbox v-model="model.ownPeriod">总是看{{ words.AnalysisPeriod[question.period].word }}，不跟随看板的时段</el-checkbox>
+    <FormField v-slot="{ id }" field="heading" label="板块标题"><el-input :id="id" v-model="model.heading" maxlength="40" /></FormField>
+    <el-checkbox v-model="model.ownPeriod">固定显示{{ words.AnalysisPeriod[question.period].word }}，不跟随看板的时段</el-checkbox>
   </ActionDialog>
 </template>

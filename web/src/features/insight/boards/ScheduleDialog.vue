@@ -36,16 +36,16 @@ async function save() {
 </script>
 
 <template>
-  <ActionDialog v-model="model" v-model:open="open" title="定时报告" verb="开始" next="刚结束的一期现在就生成" :save="save">
-    <FormField field="rhythm" label="周期" hint="每期结束后，按您届时的岗位和整个辖区生成 Word 和 Excel 文件，只有您能下载。">
+  <ActionDialog v-model="model" v-model:open="open" title="定时报告" verb="开始" next="立即生成刚结束的一期" :save="save">
+    <FormField field="rhythm" label="周期" hint="每期结束后，按您届时的岗位和整个辖区生成 Word 和 Excel 文件，仅限本人下载。">
       <el-radio-group v-model="model.rhythm" aria-label="周期">
         <el-radio-button v-for="({ word }, key) in words.Rhythm" :key="key" :value="key">{{ word }}</el-radio-button>
       </el-radio-group>
     </FormField>
-    <p v-if="subscription">报告的网址会发到 {{ subscription.address }}。邮箱在“消息订阅”里更改。</p>
-    <FormField v-else-if="channels.length" v-slot="{ id }" field="address" label="邮箱" hint="邮件里是报告的网址，登录后下载；不填就不发邮件。">
+    <p v-if="subscription">报告的网址将发送到 {{ subscription.address }}。邮箱在“消息订阅”中更改。</p>
+    <FormField v-else-if="channels.length" v-slot="{ id }" field="address" label="邮箱" hint="邮件内含报告网址，登录后下载；如不填，不发送邮件。">
       <el-input :id="id" v-model="model.address" type="email" />
     </FormField>
-    <p v-else-if="messages.data.value" class="hint">系统管理员尚未开通邮件通道，报告只保存在“定时报告”里。</p>
+    <p v-else-if="messages.data.value" class="hint">系统管理员尚未开通邮件通道，报告仅保存在“定时报告”中。</p>
   </ActionDialog>
 </template>

@@ -11,7 +11,7 @@ export type Piece = Schemas['BoardPiece']
 
 /** The blocks of the overview, by the names that the server knows. */
 export const blocks: Readonly<Record<string, string>> = {
-  first: '我的待办', today: '今日与平日对比', near: '离限值最近的排放口', month: '近 30 天超限小时', stages: '督办、线索和案件', areas: '各县区',
+  first: '我的待办', today: '今日与平日对比', near: '最接近限值的排放口', month: '近 30 天高于限值的小时数', stages: '督办、线索和案件', areas: '各区县',
 }
 
 /** The period on which a board opens. In January the yearly report is written about the year that has ended. */

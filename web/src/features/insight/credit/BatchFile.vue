@@ -21,13 +21,13 @@ const exportFile = (format: string) => perform(() => download(`/api/credit-batch
 <template>
   <WorkflowPage :path="`/api/credit-batches/${id}`" topic="credit-batches" :title="one => `${one.formatName}：${words.CreditPurpose[one.purpose].word}`"
     :state="one => words.CreditBatchState[one.state]" :due="one => one.dueOn" :initial="() => ({ sentOn: today() })"
-    :looks="{ seal: { primary: true, confirm: '定稿后，这一批的内容不再变动。' }, send: { primary: true } }"
+    :looks="{ seal: { primary: true, confirm: '定稿后，该批的内容不再变动。' }, send: { primary: true } }"
     :facts="one => [['报送机关', one.agency], ['件数', one.count], ['报送日期', one.sentOn], ['平台回执', one.receipt]]">
     <template #default="{ thing }">
       <p v-if="thing.state === 'collecting'" class="hint ways gap-around">新公开的决定自动列入本批。定稿后下载文件，上传到平台，再登记报送。</p>
       <p v-else-if="thing.state !== 'emptied' && session.may('publish')" class="ways no-print gap-around">
         <el-button @click="exportFile('xlsx')">下载 Excel（中文表头）</el-button><el-button @click="exportFile('csv')">下载纯文本表格（字段代码）</el-button>
-        <RouterLink v-if="thing.state === 'sent'" to="/upward-receipts" class="receipt">有退回的，导入平台的回执</RouterLink>
+        <RouterLink v-if="thing.state === 'sent'" to="/upward-receipts" class="receipt">如有退回，请导入平台回执</RouterLink>
       </p>
       <LoadState :load="entries">
         <template #default="{ data }">
@@ -42,7 +42,7 @@ const exportFile = (format: string) => perform(() => download(`/api/credit-batch
               </tr>
             </tbody>
           </table>
-          <p v-if="thing.state === 'collecting' && data.some(line => line.gaps.length)" class="hint">缺项的行可能被平台退回。机关的代码请在定稿以前到机构信息中补填。</p>
+          <p v-if="thing.state === 'collecting' && data.some(line => line.gaps.length)" class="hint">缺项的行可能被平台退回。机关的代码请在定稿前到机构信息中补填。</p>
         </template>
       </LoadState>
     </template>

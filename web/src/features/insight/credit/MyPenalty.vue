@@ -32,10 +32,10 @@ const acts = computed<PageAction[]>(() =>
         <template #acts><a :href="`/public/decisions/${id}`" target="_blank">公开页面</a></template>
         <template #section-repair>
           <p v-if="data.conditions.length">
-            这份决定按{{ data.decision.serious ? '严重' : '一般' }}失信信息公示至 <b>{{ data.decision.shownUntil && dayText(data.decision.shownUntil) }}</b>，到期自动停止。
-            符合下列条件的，可以申请提前停止，不收费。
+            该决定按{{ data.decision.serious ? '严重' : '一般' }}失信信息公示至 <b>{{ data.decision.shownUntil && dayText(data.decision.shownUntil) }}</b>，到期自动停止。
+            如符合下列条件，可申请提前停止，不收费。
           </p>
-          <p v-else>{{ data.decision.state === 'fallen' ? '这份决定已被变更或者撤销，公开信息即将撤回，不需要申请。' : '这份决定已不再公示。' }}</p>
+          <p v-else>{{ data.decision.state === 'fallen' ? '该决定已被变更或撤销，公开信息即将撤回，无需申请。' : '该决定已不再公示。' }}</p>
           <RepairConditions :conditions="data.conditions" />
           <p v-for="one in data.applications" :key="one.id" class="asked">
             {{ dayText(one.askedAt) }} 申请 <StateTag v-bind="words.CreditRepairState[one.state]" />

@@ -11,7 +11,7 @@ const id = String(useRoute().params.id)
 
 <template>
   <WorkflowPage :path="`/api/credit-repairs/${id}`" topic="credit-repairs" :title="one => one.party" :subtitle="one => `申请修复 ${one.number}`"
-    :state="one => words.CreditRepairState[one.state]" :due="one => one.dueAt" :looks="{ grant: { confirm: '准予修复后，这份决定立即停止公示。' } }"
+    :state="one => words.CreditRepairState[one.state]" :due="one => one.dueAt" :looks="{ grant: { confirm: '准予修复后，该决定立即停止公示。' } }"
     :facts="one => [['申请时间', shortText(one.askedAt)], ['守信承诺', '已作出'], ['履行和改正情况', one.statement], ['答复', one.answer]]">
     <template #default="{ thing }">
       <RepairOutlook v-if="thing.state === 'asked'" :publication-id="thing.publicationId" />

@@ -43,7 +43,7 @@ async function save() {
         <el-date-picker :id="id" v-model="model.dueOn" value-format="YYYY-MM-DD" />
       </FormField>
     </div>
-    <FormField field="columns" label="列" required hint="系统预填的列由各地确认，改动要写理由。">
+    <FormField field="columns" label="列" required hint="系统预填的列由各地确认，如有改动须填写理由。">
       <div v-for="(column, at) in model.columns" :key="at" class="line column">
         <span class="hint">{{ words.CanvassKind[column.kind].word }}</span>
         <el-select v-if="column.kind === 'counted'" v-model="column.counted" filterable placeholder="选择指标" :aria-label="`第${at + 1}列的指标`">
@@ -53,7 +53,7 @@ async function save() {
         </el-select>
         <el-input v-else v-model="column.title" maxlength="30" placeholder="列名" :aria-label="`第${at + 1}列的列名`" />
         <el-input v-if="column.kind === 'number'" v-model="column.unit" maxlength="10" placeholder="单位" :aria-label="`第${at + 1}列的单位`" class="unit" />
-        <button type="button" class="as-link" :aria-label="`去掉第${at + 1}列`" @click="model.columns.splice(at, 1)">去掉</button>
+        <button type="button" class="as-link" :aria-label="`删除第${at + 1}列`" @click="model.columns.splice(at, 1)">移除</button>
       </div>
       <div>
         <el-button v-for="({ word }, kind) in words.CanvassKind" :key="kind" size="small"

@@ -20,7 +20,7 @@ const isUnconfirmed = (row: { counts: boolean, prefilled: readonly unknown[] }) 
       <header class="head gap-above">
         <h2>汇总表</h2>
         <span class="hint end">
-          {{ data.rows.length }} 个地区中 {{ data.rows.filter(row => row.counts).length }} 个已填报{{ data.rows.some(isUnconfirmed) ? '；括号里是待确认的系统数，不计入合计' : '' }}
+          {{ data.rows.length }} 个地区中 {{ data.rows.filter(row => row.counts).length }} 个已填报{{ data.rows.some(isUnconfirmed) ? '；括号中为待确认的系统数，不计入合计' : '' }}
         </span>
         <el-button @click="perform(() => downloadList(`/api/canvasses/${id}/table`, { format: 'xlsx' }))">导出 Excel</el-button>
       </header>

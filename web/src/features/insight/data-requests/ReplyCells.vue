@@ -55,12 +55,12 @@ const save = () =>
       </table>
     </template>
   </LoadState>
-  <ActionDialog v-model="model" :open="version !== undefined && model.cells.length > 0" title="填报" verb="确认上报" next="没有就填 0；留空表示不掌握，不按 0 汇总" :save="save"
+  <ActionDialog v-model="model" :open="version !== undefined && model.cells.length > 0" title="填报" verb="确认上报" next="如无，请填 0；留空表示不掌握，不按 0 汇总" :save="save"
     @update:open="version = undefined" @done="emit('done')">
     <FormField v-for="(cell, at) in model.cells" :key="at" v-slot="{ id: field }" :field="`cells.${at}`" :label="headOf(columns[at]!)"
       :hint="row?.prefilled[at] ? `系统统计为 ${countText(row.prefilled[at]!.value)}` : undefined">
       <el-input :id="field" v-model="cell.text" :type="columns[at]!.kind === 'text' ? 'textarea' : 'text'" maxlength="500" />
-      <el-input v-if="differs(at)" v-model="cell.reason" maxlength="500" placeholder="与系统不一致，请写明理由" :aria-label="`${columns[at]!.title}的更正理由`">
+      <el-input v-if="differs(at)" v-model="cell.reason" maxlength="500" placeholder="与系统不一致，请填写理由" :aria-label="`${columns[at]!.title}的更正理由`">
         <template #prepend>理由</template>
       </el-input>
     </FormField>

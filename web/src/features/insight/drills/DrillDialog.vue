@@ -37,10 +37,10 @@ async function save() {
   <ActionDialog v-model="model" v-model:open="open" :title="amended ? '修改方案' : '发起活动'" :verb="amended ? '保存' : '发起'" :save="save" wide
     :check="now => ({ fromDay: now.fromDay ? undefined : ['请选择起止日期。'] })" @done="emit('done', id)">
     <FormField v-slot="{ id: control }" field="title" label="活动名称" required><el-input :id="control" v-model="model.title" maxlength="60" /></FormField>
-    <FormField field="fromDay" label="起止日期" hint="这段时间的执法记录参与计分" required>
+    <FormField field="fromDay" label="起止日期" hint="该时段的执法记录参与计分" required>
       <DayRange v-model:from="model.fromDay" v-model:to="model.toDay" planned />
     </FormField>
-    <FormField v-slot="{ id: control }" field="personIds" label="参加人员" hint="不选即为本地区全体持证执法人员">
+    <FormField v-slot="{ id: control }" field="personIds" label="参加人员" hint="默认为本地区全体持证执法人员">
       <el-select-v2 :id="control" v-model="model.personIds" :options="people" multiple filterable clearable collapse-tags
         :max-collapse-tags="3" placeholder="全员参加" />
     </FormField>

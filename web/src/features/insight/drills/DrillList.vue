@@ -11,7 +11,7 @@ const isFormOpen = ref(false)
 
 <template>
   <ListPage name="drills" path="/api/drills" :by-division="false" :row-path="row => `/drills/${row.id}`" search-for="活动名称"
-    :empty="{ title: '暂无活动', detail: '大练兵按日常执法的记录计分，竞赛和比武的成绩可以录入或者导入。' }">
+    :empty="{ title: '暂无活动', detail: '大练兵按日常执法的记录计分，竞赛和比武的成绩可录入或导入。' }">
     <template #actions>
       <template v-if="session.may('runTraining')">
         <el-button type="primary" @click="isFormOpen = true">发起活动</el-button>

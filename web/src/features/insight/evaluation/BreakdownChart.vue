@@ -24,7 +24,7 @@ const maxValue = computed(() => Math.max(0, ...props.table.lines.map(line => Mat
       <el-input v-if="table.lines.length > size" v-model="searchText" size="small" clearable :placeholder="`查找${table.heading}`"
         :aria-label="`查找${table.heading}`" />
     </header>
-    <p v-if="!table.lines.length" class="hint">这段时间没有记录。</p>
+    <p v-if="!table.lines.length" class="hint">该时段无记录。</p>
     <table v-else :aria-label="table.title">
       <thead>
         <tr>

@@ -35,7 +35,7 @@ const rules = computed(() => sheet.data.value?.rules.map(rule => `${rule.title}�
         <h3>评估结论</h3>
         <p class="conclusion">{{ plainText(thing.conclusion) }}</p>
         <h3>改进事项</h3>
-        <p v-if="items.data.value?.length === 0" class="hint">尚未交办。每个薄弱环节交给一位责任人，定下期限和衡量的指标。</p>
+        <p v-if="items.data.value?.length === 0" class="hint">尚未交办。每个薄弱环节指定一位责任人，并确定期限和衡量指标。</p>
         <p v-for="item in items.data.value" :key="item.id" class="item">
           <RouterLink :to="`/improvements/${item.id}`">{{ plainText(item.title) }}</RouterLink>
           <span>{{ item.ownerName }}，{{ dayText(item.dueAt) }} 前</span>
@@ -47,7 +47,7 @@ const rules = computed(() => sheet.data.value?.rules.map(rule => `${rule.title}�
         </p>
       </template>
     </WorkflowPage>
-    <h2 class="kept">作出结论时的数据 <span class="hint">数字不再变动；点开看到的是这些记录现在的情况</span></h2>
+    <h2 class="kept">作出结论时的数据 <span class="hint">数字不再变动；打开后显示相关记录的当前情况</span></h2>
     <LoadState :load="sheet"><template #default="{ data }"><SheetParts :sheet="data" /></template></LoadState>
   </div>
 </template>

@@ -53,7 +53,7 @@ const isConcludeOpen = ref(false)
         <SheetParts v-model:part="part" :sheet="data">
           <IntegrityHints v-if="session.may('keepStaffFiles')" :asked="query" />
           <template v-if="data.gauges.some(one => one.partial && importableKeys.includes(one.head.key))" #incomplete>
-            以前的处罚、检查和信访，可以{{ session.may('publish') ? '' : '由执法负责人或者法制审核人员' }}在<RouterLink v-if="session.may('publish')"
+            历史处罚、检查和信访，可以{{ session.may('publish') ? '' : '由执法负责人或法制审核人员' }}在<RouterLink v-if="session.may('publish')"
               to="/past">历史数据</RouterLink><template v-else>“历史数据”</template>中导入。
           </template>
         </SheetParts>

@@ -14,11 +14,11 @@ watch(() => props.asked, () => void load.reload())
 <template>
   <section class="card">
     <h2>廉政风险提示</h2>
-    <p>以下只是记录中的规律，不是对任何人的认定。只有局领导和执法负责人能看到，不写入评估结论。</p>
+    <p>以下仅为记录中的规律，不构成对任何人的认定。仅局领导和执法负责人可查看，不写入评估结论。</p>
     <LoadState :load="load" :rows="2">
       <template #default="{ data }">
         <p class="hint">提示条件：{{ data.conditions }}</p>
-        <p v-if="!data.hints.length" class="none">这段时间没有需要提示的情况。</p>
+        <p v-if="!data.hints.length" class="none">该时段无需要提示的情况。</p>
         <ul v-else tabindex="0" aria-label="廉政风险提示">
           <li v-for="hint in data.hints" :key="hint.rows.path">
             <el-tag type="info">{{ hint.kind }}</el-tag>

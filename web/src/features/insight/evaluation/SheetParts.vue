@@ -43,20 +43,20 @@ function sourcesOf({ name, cases, shares }: Schemas['SourceLevel']): Schemas['Br
     </template>
     <template v-else-if="part === 'places'">
       <BreakdownChart v-for="table in tables('counties', 'units')" :key="table.key" :table="table" />
-      <p class="hint">案件按承办人现在所在的机构计，两个机构合办的各计一件；检查按承办机构计。</p>
+      <p class="hint">案件按承办人当前所在的机构计，两个机构合办的各计一件；检查按承办机构计。</p>
     </template>
     <template v-else-if="part === 'officers'">
       <BreakdownChart v-for="table in tables('officers')" :key="table.key" :table="table" :size="20" />
-      <p class="hint">一次检查、一件案件计入每一位承办人，所以各人之和大于合计。</p>
+      <p class="hint">一次检查、一件案件计入每一位承办人，因此各人之和大于合计。</p>
     </template>
     <template v-else-if="part === 'weak'">
       <div class="pairs"><BreakdownChart v-for="table in tables('blind-counties', 'blind-industries')" :key="table.key" :table="table" /></div>
-      <p class="hint">超标和举报多而立案少的地区、行业排在最前，并注明原因；没有注明的未达到提示条件。</p>
+      <p class="hint">超标和举报多而立案少的地区、行业排在最前，并注明原因；未注明者未达到提示条件。</p>
       <slot />
     </template>
     <template v-else>
       <GaugeTable :gauges="sheet.gauges" />
-      <p class="hint">罚没款执行率不计还没有到缴款期限的欠款，按统计当天的台账计算，含期末以后的缴款和加处罚款，所以期间结束后还会变化。导入的已结案决定计入罚款金额，不计入台账和执行率。</p>
+      <p class="hint">罚没款执行率不计尚未到缴款期限的欠款，按统计当天的台账计算，含期末以后的缴款和加处罚款，因此期间结束后仍会变化。导入的已结案决定计入罚款金额，不计入台账和执行率。</p>
     </template>
   </div>
 </template>

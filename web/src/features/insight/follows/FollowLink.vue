@@ -21,8 +21,8 @@ const load = useLoad(async () => {
   <LoadState :load="load">
     <template #default="{ data }">
       <h1>{{ isUnsubscribe ? '已取消关注' : '已开始关注' }}</h1>
-      <p v-if="isUnsubscribe">不会再收到“{{ plainText(data.name) }}”的邮件，您的邮箱已经删除。</p>
-      <p v-else>“{{ plainText(data.name) }}”有新的环境信息时会发邮件告诉您，每天最多一封；邮件里的链接可以随时取消。</p>
+      <p v-if="isUnsubscribe">您将不再收到“{{ plainText(data.name) }}”的邮件，您的邮箱已删除。</p>
+      <p v-else>“{{ plainText(data.name) }}”有新的环境信息时将以邮件通知您，每天最多一封；可通过邮件中的链接随时取消。</p>
       <p><RouterLink to="/sources">查企业</RouterLink></p>
     </template>
   </LoadState>

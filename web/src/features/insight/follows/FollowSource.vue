@@ -27,7 +27,7 @@ async function requestFollow() {
     isSent.value = true
   }
   catch (problem) {
-    fault.value = problem instanceof Problem ? problem.title : '没有发出，请稍后再试。'
+    fault.value = problem instanceof Problem ? problem.title : '提交失败，请稍后再试。'
   }
   isSending.value = false
 }
@@ -42,14 +42,14 @@ async function copy() {
     <template #default="{ data }">
       <p><RouterLink :to="`/sources/${id}`">‹ {{ plainText(data.name) }}</RouterLink></p>
       <h1>关注{{ plainText(data.name) }}</h1>
-      <p class="gap-around">公布了处罚、黄红牌、信用评价，或者监测结果超出限值，您会收到通知。</p>
+      <p class="gap-around">公布处罚、黄红牌、信用评价，或监测结果超出限值时，您将收到通知。</p>
       <section v-if="channels.data.value?.byMail" class="card">
         <h2>用邮件</h2>
-        <p v-if="isSent" role="status">请打开刚发到 <b>{{ address }}</b> 的邮件，点一下里面的链接就开始关注。几分钟内没有收到的，请看看垃圾邮件。</p>
+        <p v-if="isSent" role="status">请打开刚发到 <b>{{ address }}</b> 的邮件，点击其中的链接即可关注。如几分钟内未收到，请查看垃圾邮件。</p>
         <form v-else @submit.prevent="requestFollow">
           <fieldset>
-            <legend>关注什么</legend>
-            <label><input v-model="wholeCounty" type="radio" :value="false"> 只关注这家企业</label>
+            <legend>关注范围</legend>
+            <label><input v-model="wholeCounty" type="radio" :value="false"> 仅关注该企业</label>
             <label><input v-model="wholeCounty" type="radio" :value="true"> {{ data.county.name }}的所有企业</label>
           </fieldset>
           <label for="address">邮箱</label>
@@ -58,15 +58,15 @@ async function copy() {
             <button type="submit" class="main" :disabled="isSending">关注</button>
           </div>
           <p v-if="fault" role="alert" class="fault">{{ fault }}</p>
-          <p class="hint">每天最多一封，每封里都有取消的链接。邮箱只用来发通知，加密保存，工作人员也看不到谁关注了哪家企业。</p>
+          <p class="hint">每天最多一封，每封均附取消链接。邮箱仅用于发送通知，加密保存，工作人员也无法查看关注人及其关注的企业。</p>
         </form>
       </section>
       <section class="card">
         <h2>用阅读器</h2>
-        <p>手机和电脑上的订阅软件（RSS、Atom 阅读器）可以自动查看新消息，不用留下邮箱。把下面的地址添加到软件里：</p>
+        <p>手机和电脑上的订阅软件（RSS、Atom 阅读器）可自动查看新消息，无需提供邮箱。请将以下地址添加到软件中：</p>
         <div class="line"><input :value="feed" readonly aria-label="订阅地址" @focus="($event.target as HTMLInputElement).select()">
           <button type="button" @click="copy">{{ isCopied ? '已复制' : '复制地址' }}</button></div>
-        <p v-if="channels.data.value && !channels.data.value.byMail" class="hint">没有阅读器的，可以把企业页面加入浏览器书签，随时打开查看；页面上的监管记录按日期排列。</p>
+        <p v-if="channels.data.value && !channels.data.value.byMail" class="hint">如无阅读器，可将企业页面加入浏览器书签，随时打开查看；页面上的监管记录按日期排列。</p>
       </section>
     </template>
   </LoadState>

@@ -37,7 +37,7 @@ const isMet = ({ standing }: { standing: string }) => standing === 'met' || stan
     </header>
     <LoadState :load="load">
       <template #default="{ data }">
-        <EmptyState v-if="!data.plans.length" kind="empty" title="本单位尚未设规划指标" detail="本地的规划有指标的，用表格导入，经另一人核对后在这里统计。">
+        <EmptyState v-if="!data.plans.length" kind="empty" title="本单位暂无规划指标" detail="如本地的规划有指标，可通过表格导入，经另一人核对后在此统计。">
           <el-button @click="router.push('/local-rules')">打开本地规则</el-button>
         </EmptyState>
         <section v-for="plan in data.plans" :key="plan.sha256">

@@ -17,7 +17,7 @@ const [router, session] = [useRouter(), useSession()]
 const load = useLoad(() => get('/api/model-results/budget'))
 const latestSetting = computed(() => load.data.value?.coming ?? load.data.value?.present)
 const describeSetting = ({ budget, clueFrom }: Schemas['ShowBudgetSetting']) => (budget === null
-  ? `不按预算，直接设定综合得分达到 ${clueFrom} 自动转为线索`
+  ? `不按误报率控制，直接设定综合得分达到 ${clueFrom} 自动转为线索`
   : `每 100 个排放口每月容许 ${budget} 条误报，综合得分达到 ${clueFrom} 自动转为线索`)
 const [chosenBudget, isDraftOpen] = [ref(0), ref(false)]
 function choose(budget: number) { [chosenBudget.value, isDraftOpen.value] = [budget, true] }
@@ -31,24 +31,24 @@ function choose(budget: number) { [chosenBudget.value, isDraftOpen.value] = [bud
         <section class="card gap-above">
           <h2>现行：{{ describeSetting(data.present) }}</h2>
           <p v-if="data.coming">自 {{ data.coming.from }} 起：{{ describeSetting(data.coming) }}。</p>
-          <p class="hint">预算越小，误报越少，漏报越多。达不到阈值的仍列在<RouterLink to="/morning">今日核实</RouterLink>，可以人工转为线索。</p>
+          <p class="hint">容许的误报数越小，误报越少，漏报越多。未达到阈值的发现仍列在<RouterLink to="/morning">今日核实</RouterLink>，可人工转为线索。</p>
           <el-table :data="data.choices" size="small">
             <TableColumn v-slot="{ row }" :of="data.choices" label="每 100 个排放口每月" min-width="150">{{ row.groundless }} 条</TableColumn>
             <TableColumn v-slot="{ row }" :of="data.choices" :label="`折合本辖区 ${data.outlets} 个排放口`" min-width="180">
               每月约 {{ numberText(row.groundless * data.outlets / 100, 1) }} 条
             </TableColumn>
             <TableColumn v-slot="{ row }" :of="data.choices" label="线索的阈值" min-width="100">{{ row.clueFrom }}</TableColumn>
-            <TableColumn v-slot="{ row }" :of="data.choices" label="会多出、少掉哪些线索" min-width="160">
+            <TableColumn v-slot="{ row }" :of="data.choices" label="线索增减情况" min-width="160">
               <RouterLink :to="`/model-tuning?clueFrom=${row.clueFrom}`">按本局数据试算</RouterLink>
             </TableColumn>
             <TableColumn v-slot="{ row }" :of="data.choices" label="选用" width="120">
               <b v-if="row.groundless === latestSetting?.budget">{{ data.coming ? '即将施行' : '现行' }}</b>
-              <el-button v-else size="small" :disabled="!session.may('reviewData')" @click="choose(row.groundless)">改用这一档</el-button>
+              <el-button v-else size="small" :disabled="!session.may('reviewData')" @click="choose(row.groundless)">改用该档</el-button>
             </TableColumn>
           </el-table>
           <p class="hint">
-            各档阈值按公开数据和模拟排放口测定，不是本地的实测结果{{ data.ownModels ? '；本局还调整过模型的权重或者阈值，出入可能更大' : '' }}，请对照下表。
-            调整由监控或者监管人员起草，法制人员在<RouterLink to="/rule-drafts">规则草案</RouterLink>中施行。
+            各档阈值按公开数据和模拟排放口测定，不是本地的实测结果{{ data.ownModels ? '；本局另已调整模型的权重或阈值，出入可能更大' : '' }}，请对照下表。
+            调整由监控或监管人员起草，法制人员在<RouterLink to="/rule-drafts">规则草案</RouterLink>中施行。
           </p>
         </section>
         <section class="card gap-above">
@@ -64,15 +64,15 @@ function choose(budget: number) { [chosenBudget.value, isDraftOpen.value] = [bud
             <TableColumn v-slot="{ row }" :of="data.months" label="未检查即排除" min-width="110" align="right">{{ row.dismissed }}</TableColumn>
             <TableColumn v-slot="{ row }" :of="data.months" label="待核查或已移送" min-width="120" align="right">{{ row.unknown }}</TableColumn>
             <TableColumn v-slot="{ row }" :of="data.months" label="每 100 个排放口的误报" min-width="200" align="right">
-              <span v-if="row.groundless === null" class="hint">{{ row.clues ? '暂无结论' : '没有线索' }}</span>
+              <span v-if="row.groundless === null" class="hint">{{ row.clues ? '暂无结论' : '暂无线索' }}</span>
               <template v-else>
-                <b v-if="row.groundless > (data.present.budget ?? Infinity)" class="over fault">超出现行预算</b> {{ row.unknown ? '至少' : '' }} {{ row.groundless }} 条
+                <b v-if="row.groundless > (data.present.budget ?? Infinity)" class="over fault">超出现行控制值</b> {{ row.unknown ? '至少' : '' }} {{ row.groundless }} 条
               </template>
             </TableColumn>
           </el-table>
-          <p class="hint">误报是查无的和未检查即排除的，按现有的排放口数折算；人工转来的和用电监控的线索不计。点月份看各模型的成效。</p>
+          <p class="hint">误报指查无问题及未检查即排除的线索，按现有的排放口数折算；不含人工转入及用电监控的线索。点击月份查看各模型成效。</p>
         </section>
-        <RequestForm v-model:open="isDraftOpen" path="/api/model-tuning" :title="`误报预算改为每 100 个排放口每月 ${chosenBudget} 条`" verb="起草"
+        <RequestForm v-model:open="isDraftOpen" path="/api/model-tuning" :title="`误报率控制改为每 100 个排放口每月 ${chosenBudget} 条`" verb="起草"
           next="成为规则草案，法制人员施行后对所有地区生效；本局调整过的权重和模型阈值不变。" :initial="{ inForceFrom: firstDay(latestSetting!.from) }" :extra-body="{ budget: chosenBudget }"
           @done="answer => router.push(`/rule-drafts/${(answer as Schemas['ProposeDraftProposed']).id}`)" />
       </template>

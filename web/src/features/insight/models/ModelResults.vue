@@ -26,7 +26,7 @@ const grouping = computed(() => groupings.value.find(one => one.key === filters.
 const lines = computed(() => grouping.value?.lines ?? [])
 const failingModels = computed(() => groupings.value[0]?.lines.filter(line => line.worth === 'fails') ?? [])
 const counts = [['hits', '命中'], ['aside', '被搁置'], ['clues', '线索'], ['pending', '待核查'], ['filed', '成案']] as const
-const rates = [['precision', '查实率（到过现场的线索）'], ['yield', '产出率（含未检查即排除的）']] as const
+const rates = [['precision', '查实率（已到现场的线索）'], ['yield', '产出率（含未检查即排除的）']] as const
 </script>
 
 <template>
@@ -40,8 +40,8 @@ const rates = [['precision', '查实率（到过现场的线索）'], ['yield', 
             <dl>
               <div v-for="[key, word] in counts" :key="key" class="grow"><dt>{{ word }}</dt><dd><CellLink :cell="data.whole[key]" /></dd></div>
             </dl>
-            <p v-if="failingModels.length" class="fault">不见效的模型：{{ failingModels.map(line => line.name).join('、') }}。可以在阈值试算中调低权重或者收紧阈值。</p>
-            <p v-else class="hint">还没有哪个模型能够断定为不见效。</p>
+            <p v-if="failingModels.length" class="fault">无成效的模型：{{ failingModels.map(line => line.name).join('、') }}。可在阈值试算中调低权重或收紧阈值。</p>
+            <p v-else class="hint">暂无可判定为无成效的模型。</p>
           </section>
           <section class="card">
             <h2>各检查方式的问题发现率</h2>
@@ -59,10 +59,10 @@ const rates = [['precision', '查实率（到过现场的线索）'], ['yield', 
               <el-radio-button v-for="one in groupings" :key="one.key" :value="one.key">按{{ one.title }}</el-radio-button>
             </el-radio-group>
             <p class="hint">
-              色带是 {{ data.bandPercent }}% 置信区间。虚线 {{ numberText(data.bar, 0) }}% 取日常检查发现率和 {{ data.worthPercent }}% 中较高的；整条色带在它一侧，才判为见效或者不见效。
+              色带为 {{ data.bandPercent }}% 置信区间。虚线 {{ numberText(data.bar, 0) }}% 取日常检查发现率和 {{ data.worthPercent }}% 中的较高值；整条色带位于虚线一侧时，才判定为有成效或无成效。
             </p>
           </div>
-          <EmptyState v-if="!lines.length" kind="empty" title="这段时间没有命中，也没有模型线索" detail="数据核查的命中转为线索，执法人员检查并反馈后，这里按模型统计查实率。" />
+          <EmptyState v-if="!lines.length" kind="empty" title="该时段无命中和模型线索" detail="数据核查的命中转为线索，执法人员检查并反馈后，在此按模型统计查实率。" />
           <el-table v-else :data="lines" size="small" row-key="key">
             <TableColumn v-slot="{ row }" :of="lines" :label="grouping?.title" min-width="170">{{ row.name }}</TableColumn>
             <TableColumn v-slot="{ row }" :of="lines" label="判断" width="104"><StateTag v-bind="words.ModelWorth[row.worth]" /></TableColumn>
@@ -78,7 +78,7 @@ const rates = [['precision', '查实率（到过现场的线索）'], ['yield', 
               <RouterLink v-if="row.hits.rows" :to="{ path: '/model-tuning', query: { along: row.key, from: filters.from, to: filters.to } }">试算</RouterLink>
             </TableColumn>
           </el-table>
-          <p v-if="lines.length && grouping?.key === 'model'" class="hint foot gap-above">一条线索计入每个起了主要作用的模型，所以各行相加可能多于总数。结论很少的不作判断。</p>
+          <p v-if="lines.length && grouping?.key === 'model'" class="hint foot gap-above">一条线索计入每个起主要作用的模型，因此各行相加可能多于总数。结论过少时不作判断。</p>
         </section>
       </template>
     </LoadState>

@@ -41,12 +41,12 @@ const outcome = computed(() => {
   const { findings, kept, lost, sample, present, added, dropped } = load.data.value
   return [
     findings
-      ? `已有的 ${findings} 项命中复算了 ${sum(kept) + sum(lost)} 项：保留 ${sum(kept)} 项，其中查实 ${kept.found} 项；`
+      ? `已有的 ${findings} 项命中已复算 ${sum(kept) + sum(lost)} 项：保留 ${sum(kept)} 项，其中查实 ${kept.found} 项；`
       + `不再命中 ${sum(lost)} 项，其中查实 ${lost.found} 项、查无 ${lost.unfounded} 项。`
-      : '这段时间该模型没有命中。',
+      : '该时段该模型无命中。',
     sample.outlets
       ? `重新核查 ${sample.of} 个排放口中的 ${sample.outlets} 个（${sample.from} 至 ${sample.to}）：命中由 ${present} 项变为 ${present + added - dropped} 项，新增 ${added} 项。`
-      : '这个范围内没有可以重新核查的排放口或者整天的数据。',
+      : '该范围内无可重新核查的排放口或整天的数据。',
   ]
 })
 watch(outcome, now => emit('said', now.join('')), { immediate: true })
@@ -63,9 +63,9 @@ watch(outcome, now => emit('said', now.join('')), { immediate: true })
         <span class="hint">现行 {{ one.value }}</span>
       </label>
       <el-button native-type="submit" :loading="load.loading.value">重新核查</el-button>
-      <span v-if="load.loading.value" class="hint">正在逐个排放口核查，需要一会儿。</span>
+      <span v-if="load.loading.value" class="hint">正在逐个排放口核查，请稍候。</span>
     </form>
-    <p v-if="!thresholdsQuery" class="hint">改一个数，再点“重新核查”：模型按新阈值把历史数据再看一遍。<RouterLink :to="`/model-library?model=${model.code}`">判定方法</RouterLink></p>
+    <p v-if="!thresholdsQuery" class="hint">修改数值后点击“重新核查”，模型将按新阈值重新核查历史数据。<RouterLink :to="`/model-library?model=${model.code}`">判定方法</RouterLink></p>
     <LoadState v-else :load="load" :rows="3">
       <template #default="{ data }">
         <div class="outcome" role="status"><p v-for="sentence in outcome" :key="sentence">{{ sentence }}</p></div>
@@ -75,14 +75,14 @@ watch(outcome, now => emit('said', now.join('')), { immediate: true })
           </TableColumn>
           <TableColumn v-slot="{ row }" :of="data.rows" label="变化" width="96"><StateTag v-bind="words.ClueFate[row.fate]" /></TableColumn>
           <TableColumn v-slot="{ row }" :of="data.rows" label="实际的结论" width="120">
-            <StateTag v-if="row.verdict" v-bind="words.ModelVerdict[row.verdict]" /><span v-else class="hint">不知道</span>
+            <StateTag v-if="row.verdict" v-bind="words.ModelVerdict[row.verdict]" /><span v-else class="hint">未知</span>
           </TableColumn>
           <TableColumn v-slot="{ row }" :of="data.rows" label="日期" width="124">{{ dayText(row.at) }}</TableColumn>
-          <TableColumn v-slot="{ row }" :of="data.rows" label="看到了什么" min-width="360" show-overflow-tooltip>
+          <TableColumn v-slot="{ row }" :of="data.rows" label="现场情况" min-width="360" show-overflow-tooltip>
             {{ row.factor }}：{{ plainText(row.say) }}
           </TableColumn>
         </el-table>
-        <p class="hint foot gap-above">只复算一部分命中，有核查结论的优先；分钟数据得出的、按现行阈值也不再成立的不计。起草后，法制人员的试算覆盖全部排放口。</p>
+        <p class="hint foot gap-above">仅复算部分命中，优先复算有核查结论的命中；分钟数据得出的、按现行阈值也不再成立的不计。起草后，法制人员的试算覆盖全部排放口。</p>
       </template>
     </LoadState>
   </section>

@@ -59,10 +59,10 @@ const changes = computed(() => [
 const mapCurve = (value: (point: Schemas['WhatIfPoint']) => number) => load.data.value?.curve.map(value) ?? []
 const plots = computed(() => [
   { label: '线索数', lines: [
-    { name: '连同新增的', colour: 'var(--series-2)', values: mapCurve(point => sum(point.kept) + point.added), dashed: true },
+    { name: '含新增', colour: 'var(--series-2)', values: mapCurve(point => sum(point.kept) + point.added), dashed: true },
     { name: '保留的实际线索', colour: 'var(--series-1)', values: mapCurve(point => sum(point.kept)) },
   ] },
-  { label: '到过现场的线索', lines: [
+  { label: '已到现场的线索', lines: [
     { name: '保留的查无', colour: 'var(--paused)', values: mapCurve(point => point.kept.unfounded), dashed: true },
     { name: '保留的查实', colour: 'var(--overdue)', values: mapCurve(point => point.kept.found) },
   ] },
@@ -104,7 +104,7 @@ const isDraftOpen = ref(false)
               @change="choose(sliderValue)" />
             <b class="tried">{{ sliderValue }}</b>
             <el-tag v-for="change in changes" :key="change.word" closable @close="change.undo">{{ change.word }}</el-tag>
-            <span v-if="!changes.length" class="hint">现在是现行设置。拖动滑块或者点击曲线试一试{{ tunedModel ? '' : '；选一个模型，可以试它的权重和阈值' }}。</span>
+            <span v-if="!changes.length" class="hint">当前为现行设置。可拖动滑块或点击曲线试算{{ tunedModel ? '' : '；选择模型后，可试算其权重和阈值' }}。</span>
           </div>
           <p class="outcome" role="status">{{ outcome }}</p>
           <div class="plots">
@@ -113,29 +113,29 @@ const isDraftOpen = ref(false)
               @choose="choose" />
           </div>
           <p class="hint">
-            新增的线索没有人去查过，是否属实不知道，所以放宽设置不会让“查实”的曲线升高。曲线只给已有的命中重新计分，不含模型阈值的变化；人工转来的和用电监控的线索不受影响。
-            调整由监控或者监管人员起草，法制人员在<RouterLink to="/rule-drafts">规则草案</RouterLink>中施行。
+            新增的线索尚未核查，是否属实未知，因此放宽设置不会使“查实”的曲线升高。曲线仅对已有的命中重新计分，不含模型阈值的变化；人工转入及用电监控的线索不受影响。
+            调整由监控或监管人员起草，法制人员在<RouterLink to="/rule-drafts">规则草案</RouterLink>中施行。
           </p>
         </section>
         <OwnThresholds v-if="tunedModel?.thresholds.length" :key="tunedModel.code" v-model="thresholds" :model="tunedModel" :extent="extent"
           @said="modelOutcomes[params.along ?? ''] = $event" />
         <section class="card">
-          <h2 class="gap-below">这个设置下的线索</h2>
-          <EmptyState v-if="!data.rows.length" kind="empty" title="这段时间没有会提示的线索" detail="调低综合得分，或者选一段更长的时间。" />
+          <h2 class="gap-below">该设置下的线索</h2>
+          <EmptyState v-if="!data.rows.length" kind="empty" title="该时段无可提示的线索" detail="请调低综合得分，或选择更长的时段。" />
           <el-table v-else :data="data.rows" size="small" max-height="520">
             <TableColumn v-slot="{ row }" :of="data.rows" label="企业和排放口" min-width="320">
               <RouterLink :to="row.path">{{ plainText(row.enterprise) }}</RouterLink> {{ plainText(row.outlet) }}
             </TableColumn>
             <TableColumn v-slot="{ row }" :of="data.rows" label="变化" width="96"><StateTag v-bind="words.ClueFate[row.fate]" /></TableColumn>
             <TableColumn v-slot="{ row }" :of="data.rows" label="实际的结论" width="120">
-              <StateTag v-if="row.verdict" v-bind="words.ModelVerdict[row.verdict]" /><span v-else class="hint">不知道</span>
+              <StateTag v-if="row.verdict" v-bind="words.ModelVerdict[row.verdict]" /><span v-else class="hint">未知</span>
             </TableColumn>
             <TableColumn v-slot="{ row }" :of="data.rows" label="得分" width="72" align="right">{{ numberText(row.score) }}</TableColumn>
             <TableColumn v-slot="{ row }" :of="data.rows" label="日期" width="124">{{ dayText(row.at) }}</TableColumn>
             <TableColumn v-slot="{ row }" :of="data.rows" label="命中的模型" min-width="280" show-overflow-tooltip>{{ row.models || '已搁置' }}</TableColumn>
           </el-table>
           <p v-if="data.rows.length < sum(data.chosen.kept) + sum(data.chosen.lost) + data.chosen.added" class="hint">
-            只列出前 {{ data.rows.length }} 条，有变化的在前；缩短时间或者选一个地区可以看到其余的。
+            仅列出前 {{ data.rows.length }} 条，有变化的线索在前；缩短时段或选择地区可查看其余线索。
           </p>
         </section>
         <RequestForm v-model:open="isDraftOpen" path="/api/model-tuning" title="起草调整" verb="起草" next="成为规则草案，对所有地区生效；法制人员试算、核对后施行。"

@@ -22,7 +22,7 @@ const positionOf = (value: number) =>
     </span>
     <span class="end">{{ valueText(maxValue, side.measure.unit) }}</span>
   </span>
-  <span v-else class="strip end none">同类都没有数据</span>
+  <span v-else class="strip end none">同类均无数据</span>
 </template>
 
 <style scoped>

@@ -41,11 +41,11 @@ const pathOf = (kind: string, key: string, query = days.value) => ({ path: `/por
     </header>
     <LoadState :load="load">
       <template #default="{ data }">
-        <EmptyState v-if="!data.total" kind="empty" class="card" :title="`还没有${kinds[data.kind]?.word}`" :detail="kinds[data.kind]?.none" />
+        <EmptyState v-if="!data.total" kind="empty" class="card" :title="`暂无${kinds[data.kind]?.word}`" :detail="kinds[data.kind]?.none" />
         <template v-else>
           <p class="hint">
-            {{ divisions.chosenName }}共 {{ data.total }} 个{{ data.cards.length < data.total ? `，显示前 ${data.cards.length} 个` : '' }}，比同类差的方面多的在前。
-            图形越靠外，数值在同类中越高；虚线是同类的中间水平。{{ data.kind === 'enterprise' ? '企业与所在地市的同类比较；没有登记行业的不在其中。' : '' }}
+            {{ divisions.chosenName }}共 {{ data.total }} 个{{ data.cards.length < data.total ? `，显示前 ${data.cards.length} 个` : '' }}，按落后于同类的方面数量排序。
+            图形越靠外，数值在同类中越高；虚线为同类的中间水平。{{ data.kind === 'enterprise' ? '企业与所在地市的同类比较；不含未登记行业的企业。' : '' }}
           </p>
           <div class="cards"><SitterCard v-for="card in data.cards" :key="card.key" :card="card" :to="pathOf(data.kind, card.key, question)" /></div>
         </template>

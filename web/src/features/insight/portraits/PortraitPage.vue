@@ -27,11 +27,11 @@ const load = useFollowingLoad(() => get(`/api/portraits/${kind}/${key}`, questio
 const summaries = computed(() => (load.data.value ? [
   {
     title: '与同类相比', sentences: load.data.value.standing,
-    none: load.data.value.card.partial ? `${load.data.value.peerCount < 3 ? '同类不足三个' : '数据不全'}，不作结论；各方面的数值见下表。` : '可以比较的方面都在同类的中间水平。',
+    none: load.data.value.card.partial ? `${load.data.value.peerCount < 3 ? '同类不足三个' : '数据不全'}，不作结论；各方面的数值见下表。` : '可比较的方面均处于同类的中间水平。',
   },
   {
     title: '与上期相比', sentences: load.data.value.changes,
-    none: load.data.value.sides.some(side => side.before !== null && !side.known) ? '没有超出偶然波动的变化。' : '本期或者上期的数据不全，不作比较。',
+    none: load.data.value.sides.some(side => side.before !== null && !side.known) ? '无超出偶然波动的变化。' : '本期或上期的数据不全，不作比较。',
   },
 ] : []))
 const barStyle = (part: Schemas['ReadPortraitPart'], all: Schemas['ReadPortraitPart'][]) => ({ width: `${part.cell.part / all[0]!.cell.part * 100}%` })
@@ -55,7 +55,7 @@ const barStyle = (part: Schemas['ReadPortraitPart'], all: Schemas['ReadPortraitP
           </div>
           <figure v-if="isCompared(data.card)">
             <PeerRadar :percentiles="data.card.percentiles" :titles="data.sides.map(side => side.title)" />
-            <figcaption class="hint">越靠外越高，虚线是同类的中间水平{{ data.card.percentiles.includes(null) ? '；* 无法比较' : '' }}</figcaption>
+            <figcaption class="hint">越靠外越高，虚线为同类的中间水平{{ data.card.percentiles.includes(null) ? '；* 无法比较' : '' }}</figcaption>
           </figure>
           <div class="told in-column gap-above">
             <section v-for="part in summaries" :key="part.title">
@@ -66,7 +66,7 @@ const barStyle = (part: Schemas['ReadPortraitPart'], all: Schemas['ReadPortraitP
               <p v-else class="hint">{{ part.none }}</p>
             </section>
             <p class="hint">同类：{{ data.area }}的{{ data.peers }}，共 {{ data.peerCount }} 个。本期 {{ daysText(data.extent) }}，上期 {{ daysText(data.before) }}。</p>
-            <p class="hint">各岗位看到的数值相同，不含保密案件；点开的清单只列出您可以查看的记录。</p>
+            <p class="hint">各岗位看到的数值相同，不含保密案件；打开的清单仅列出您可查看的记录。</p>
           </div>
         </header>
 
@@ -104,7 +104,7 @@ const barStyle = (part: Schemas['ReadPortraitPart'], all: Schemas['ReadPortraitP
         <aside class="in-column">
           <section v-for="makeup in data.makeups" :key="makeup.title" class="card">
             <h2>{{ makeup.title }}</h2>
-            <p v-if="!makeup.parts.length" class="hint">本期没有记录。</p>
+            <p v-if="!makeup.parts.length" class="hint">本期无记录。</p>
             <RouterLink v-for="part in makeup.parts" :key="part.cell.path" :to="part.cell.path" class="part">
               <i :style="barStyle(part, makeup.parts)" /><span :title="part.name">{{ plainText(part.name) }}</span><b>{{ part.cell.value }}{{ makeup.unit }}</b>
             </RouterLink>
@@ -113,7 +113,7 @@ const barStyle = (part: Schemas['ReadPortraitPart'], all: Schemas['ReadPortraitP
 
         <section class="nearest">
           <h2>最相近的同类</h2>
-          <p v-if="!data.nearest.length" class="hint">所选地区内可以比较的同类或者方面太少。</p>
+          <p v-if="!data.nearest.length" class="hint">所选地区内可比较的同类或方面太少。</p>
           <div>
             <SitterCard v-for="near in data.nearest" :key="near.card.key" :card="near.card" :beside="data.card.percentiles"
               :to="{ path: `/portraits/${kind}/${near.card.key}`, query: question }">

@@ -16,5 +16,5 @@ it('draws no empty radar for one without peers, and says why', () => {
 })
 
 it('says that nothing stands out only where enough of the days is on record', () => {
-  expect([false, true].map(partial => shown([50, 50, 50], partial).text().includes('没有突出的方面'))).toEqual([true, false])
+  expect([false, true].map(partial => shown([50, 50, 50], partial).text().includes('暂无突出的方面'))).toEqual([true, false])
 })

@@ -19,7 +19,7 @@ defineProps<{ card: Schemas['ListPortraitsCard'], to: RouteLocationRaw, beside?:
         <span class="hint">{{ card.about }}</span>
         <span class="tags">
           <StateTag v-for="tag in card.tags.slice(0, 3)" :key="tag.word" v-bind="tag" />
-          <span v-if="!card.tags.length" class="hint">{{ card.partial ? '同类太少或者数据不全，不作结论' : '没有突出的方面' }}</span>
+          <span v-if="!card.tags.length" class="hint">{{ card.partial ? '同类太少或数据不全，不作结论' : '暂无突出的方面' }}</span>
         </span>
       </slot>
     </span>

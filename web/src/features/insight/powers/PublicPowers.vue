@@ -27,7 +27,7 @@ const limitRows = (all: readonly Schemas['PublicPowersLimit'][]) => all.map(one 
 <template>
   <h1>执法公示</h1>
   <p class="lead">
-    谁可以执法，可以罚什么，不服怎么办。办案中的<RouterLink to="/announcements">听证和送达公告</RouterLink>、办结后的<RouterLink to="/decisions">处罚决定</RouterLink>和<RouterLink
+    公示执法主体和人员、处罚事项及救济途径。办案中的<RouterLink to="/announcements">听证和送达公告</RouterLink>、办结后的<RouterLink to="/decisions">处罚决定</RouterLink>和<RouterLink
       to="/typical-cases">典型案例</RouterLink>另有专页。
   </p>
   <nav aria-label="公示内容">
@@ -36,7 +36,7 @@ const limitRows = (all: readonly Schemas['PublicPowersLimit'][]) => all.map(one 
   </nav>
   <PublicList v-if="part === 'officers'" v-slot="{ rows }" :read="(query: PublicQuery) => get('/api/public/enforcement/officers', query)" label="查找执法人员"
     example="姓名、执法证号、单位" empty="尚未登记持证的执法人员。">
-    <p class="hint">执法须两人以上并出示证件。这里只列证件今天有效的人员；查不到的，可向执法机关核实。</p>
+    <p class="hint">执法须两人以上并出示证件。此处仅列出证件当前有效的人员；如未查到，可向执法机关核实。</p>
     <FactTable :heads="['姓名', '单位', '执法证号', '有效期至']" :rows="rows.map(one => [one.name, one.organisation, one.certificate, one.validTo])" />
   </PublicList>
   <LoadState v-else :load="load">
@@ -49,11 +49,11 @@ const limitRows = (all: readonly Schemas['PublicPowersLimit'][]) => all.map(one 
       </template>
       <template v-else-if="part === 'powers'">
         <input v-model="q" type="search" aria-label="查找处罚事项" placeholder="违法行为、法律名称">
-        <p class="hint">{{ paperDate(data.day) }} 施行的法律法规，共 {{ powers.length }} 项。只列市、县生态环境部门可以实施的；与其他部门分工或者须经指定的另有注明。以法律条文为准。</p>
+        <p class="hint">{{ paperDate(data.day) }} 施行的法律法规，共 {{ powers.length }} 项。仅列出市、县生态环境部门可实施的事项；与其他部门分工或须经指定的事项另有注明。以法律条文为准。</p>
         <FactTable :heads="['违法行为', '违反', '处罚依据', '罚款', '其他处理']" :rows="powers" />
       </template>
       <template v-else-if="part === 'procedure'">
-        <p class="lead">普通程序：立案，调查取证，案件审查，告知并听取陈述申辩或者听证，重大案件法制审核和集体讨论，决定，送达，公开，执行。</p>
+        <p class="lead">普通程序：立案，调查取证，案件审查，告知并听取陈述申辩或听证，重大案件法制审核和集体讨论，决定，送达，公开，执行。</p>
         <FactTable :heads="['环节', '期限', '起算', '依据']" :rows="limitRows(data.procedure)" />
       </template>
       <template v-else-if="part === 'benchmarks'">
@@ -65,7 +65,7 @@ const limitRows = (all: readonly Schemas['PublicPowersLimit'][]) => all.map(one 
       </template>
       <template v-else-if="part === 'remedies'">
         <FactTable :heads="['权利', '期限', '起算', '依据']" :rows="limitRows(data.remedies)" />
-        <h2>向谁提出</h2>
+        <h2>受理机关</h2>
         <FactTable :heads="['作出决定的机关', '行政复议', '行政诉讼', '可听证的罚款']" :rows="data.agencies.map(one => [one.name, one.reviewBody, one.court, one.hearing])" />
       </template>
       <template v-else>

@@ -24,7 +24,7 @@ const openCreated = (list: string, answer: unknown) => void router.push(`${list}
 
 <template>
   <PublicityLines :lines="lines" />
-  <p v-if="!lines.length" class="hint">处罚决定公开后，自动列入信用报送，并可以据此发联合惩戒函、编为典型案例。</p>
+  <p v-if="!lines.length" class="hint">处罚决定公开后，自动列入信用报送，并可据此发联合惩戒函、编为典型案例。</p>
   <p class="ways no-print in-row gap-above">
     <RequestButton v-if="isPublicPenalty" :path="`${base}/letters`" word="起草联合惩戒函" size="small" permission="publish" :initial="() => ({ replyBy: today(30) })"
       next="当事人、违法事实和处罚结果取自公开文本；经负责人签发后成文。" @done="answer => openCreated('/joint-letters', answer)" />

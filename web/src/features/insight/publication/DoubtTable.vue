@@ -29,7 +29,7 @@ const guessedPieces = computed(() => props.pieces.filter(one => !one.doubt))
       </tbody>
     </table>
     <details v-if="guessedPieces.length && mayDecide">
-      <summary>认作姓名和详细地址的 {{ guessedPieces.length }} 处，认错的可以恢复</summary>
+      <summary>识别为姓名和详细地址的 {{ guessedPieces.length }} 处，识别有误时可恢复</summary>
       <ul>
         <li v-for="one in guessedPieces" :key="one.words">
           {{ plainText(one.words) }}

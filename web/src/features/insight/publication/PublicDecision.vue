@@ -37,7 +37,7 @@ const load = useLoad(() => get(`/api/public/decisions/${String(route.params.id)}
           <div><dt>公开时间</dt><dd>{{ shortText(one.publishedAt) }}</dd></div>
           <div v-if="one.shownUntil"><dt>公示至</dt><dd>{{ paperDate(one.shownUntil) }}</dd></div>
           <div v-if="one.sha256">
-            <dt>公开文本摘要</dt>
+            <dt>公开文本校验值</dt>
             <dd>
               <span class="code">{{ one.sha256 }}</span>
               　<RouterLink class="no-print" :to="{ path: '/proof', query: { sha256: one.sha256 } }">核验是否被改动</RouterLink>

@@ -31,7 +31,7 @@ useLive('publications', () => void load.reload())
 const mayEdit = computed(() => load.data.value?.next.some(one => one.act === 'edit' && !one.blocked) ?? false)
 // The buttons of these two actions are shown beside the words that they affect.
 const inlineActs = ['edit', 'decide']
-const looks = { withdraw: { danger: true }, withhold: { confirm: '批准后，这份决定不公开，也不报送信用平台。' } }
+const looks = { withdraw: { danger: true }, withhold: { confirm: '批准后，该决定不公开，也不报送信用平台。' } }
 const acts = computed(() => actionButtons(load.data.value?.next.filter(one => !inlineActs.includes(one.act)), looks))
 const editableKeys = ['party', 'legalRepresentative', 'cause', 'facts', 'place', 'basis']
 const editedKey = ref('')
@@ -43,7 +43,7 @@ const dueWorking = computed(() =>
   load.data.value && load.data.value.head.state !== 'fallen'
     ? {
         title: '公开期限',
-        conclusion: load.data.value.head.dueOn ? `最后一日为 ${load.data.value.head.dueOn}。` : '日历未载入，不能确定。',
+        conclusion: load.data.value.head.dueOn ? `最后一日为 ${load.data.value.head.dueOn}。` : '日历未载入，无法确定。',
         rules: [],
         inputs: [{ label: '决定日期', value: load.data.value.head.decidedOn }],
         lines: load.data.value.working.map(line => ({ text: line })),
@@ -53,13 +53,13 @@ const dueWorking = computed(() =>
 
 const dialogAct = ref('')
 const dialog = computed(() => {
-  const compared = `已逐项核对脱敏前后的文本${undecidedCount.value ? `，未决定的 ${undecidedCount.value} 处存疑内容按现在的样子公开` : ''}`
+  const compared = `已逐项核对脱敏前后的文本${undecidedCount.value ? `，未决定的 ${undecidedCount.value} 处存疑内容按当前文本公开` : ''}`
   const initial = { reason: load.data.value?.fallReason }
   return {
-    publish: { title: '公开', verb: '公开', success: '已公开', next: '公开后，任何人都可以查阅。', own: [ownField('compared', compared, 'tick')] },
+    publish: { title: '公开', verb: '公开', success: '已公开', next: '公开后，任何人均可查阅。', own: [ownField('compared', compared, 'tick')] },
     withdraw: { title: '撤回公开', verb: '撤回', success: '已撤回', next: '公开文本撤下；文号、日期和撤回的理由留在公开页面。', own: reasonField('撤回的理由'), initial },
-    release: { title: '应予公开', verb: '确定', success: '已决定公开', next: '决定回到公开岗位，核对后公开。', own: reasonField(), initial },
-    proposeWithholding: { title: '提请不予公开', verb: '提请', next: '负责人批准以前，公开期限照常计算。' },
+    release: { title: '应予公开', verb: '确定', success: '已决定公开', next: '决定退回公开岗位，核对后公开。', own: reasonField(), initial },
+    proposeWithholding: { title: '提请不予公开', verb: '提请', next: '负责人批准前，公开期限照常计算。' },
   }[dialogAct.value]
 })
 
@@ -94,17 +94,17 @@ async function decide(piece: Piece, toHide: boolean) {
         <template #section-text>
           <ReturnedNotes :matter="id" />
           <p v-if="data.hold" class="note">
-            {{ plainText(data.hold) }}{{ data.head.state === 'published' ? '该决定仍在公开，尚未报送的已暂停报送。公开内容有误时，请点击“撤回公开”。' : '在此之前暂停公开和报送。' }}
+            {{ plainText(data.hold) }}{{ data.head.state === 'published' ? '该决定仍在公开，尚未报送的部分已暂停报送。公开内容有误时，请点击“撤回公开”。' : '在此之前暂停公开和报送。' }}
           </p>
           <p v-if="data.fallReason" class="note">
             {{ plainText(data.fallReason) }}
-            <template v-if="data.head.state === 'fallen'">请撤回公开并说明理由（《行政处罚法》第四十八条）；到最后一日结束前仍未撤回的，系统以这句话为理由撤回。</template>
+            <template v-if="data.head.state === 'fallen'">请撤回公开并说明理由（《行政处罚法》第四十八条）；到最后一日结束前仍未撤回时，系统以此为理由撤回。</template>
           </p>
           <p v-if="data.withheldFor" class="note">
             不予公开的情形：{{ words.WithholdingGround[data.withheldFor].word }}（《生态环境行政处罚办法》第六十三条）。{{ plainText(data.withheldReason ?? '') }}
           </p>
           <p class="hint">
-            左为决定书原文，右为公开文本；已隐去 {{ hidden }} 处（标红），拿不准的标黄。证件号、电话、账号、车牌、出生日期、住址、镇以下地址和其他自然人姓名不公开，改写时写进去的也会隐去。
+            左为决定书原文，右为公开文本；已隐去 {{ hidden }} 处（标红），存疑内容标黄。证件号、电话、账号、车牌、出生日期、住址、镇以下地址和其他自然人姓名不公开，改写时新增的此类内容也将隐去。
           </p>
           <DoubtTable :pieces="pieces" :may-decide="mayEdit" @decide="decide" />
           <table>
@@ -136,7 +136,7 @@ async function decide(piece: Piece, toHide: boolean) {
             </tbody>
           </table>
           <p v-if="data.head.publishedAt" class="hint">
-            {{ data.head.confirmedByName }} {{ shortText(data.head.publishedAt) }} 公开 · 摘要 <span class="code">{{ data.sha256?.slice(0, 16) }}</span>
+            {{ data.head.confirmedByName }} {{ shortText(data.head.publishedAt) }} 公开 · 校验值 <span class="code">{{ data.sha256?.slice(0, 16) }}</span>
             <template v-if="data.head.shownUntil"> · 公示期（{{ data.serious ? '严重' : '一般' }}）至 {{ dayText(data.head.shownUntil) }}</template>
           </p>
           <p v-if="data.withdrawnAt" class="hint">{{ data.withdrawnByName }} {{ shortText(data.withdrawnAt) }} 撤回：{{ data.withdrawnReason }}</p>

@@ -19,7 +19,7 @@ async function save() {
 </script>
 
 <template>
-  <ActionDialog v-model="model" v-model:open="open" title="修改文字" verb="保存" next="数字、表格和图按统计结果，不在这里改。" :save="save" @done="emit('done')"
+  <ActionDialog v-model="model" v-model:open="open" title="修改文字" verb="保存" next="数字、表格和图均取自统计结果，无法在此修改。" :save="save" @done="emit('done')"
     @update:open="on => { if (!on) emit('cancel') }">
     <template v-for="(one, at) in model.sections" :key="at">
       <FormField v-slot="{ id }" :field="`sections[${at}].heading`" :label="`第${at + 1}部分标题`" required>

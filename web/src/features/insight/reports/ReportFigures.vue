@@ -12,7 +12,7 @@ const maxExceeded = computed(() => Math.max(1, ...props.figures.days.map(day => 
 </script>
 
 <template>
-  <p class="hint">统计于 <DateTimeText :value="at" />；点数字看现在的清单。</p>
+  <p class="hint">统计于 <DateTimeText :value="at" />；点击数字查看当前清单。</p>
   <dl class="sums">
     <div v-for="one in counted.sums" :key="one.title">
       <dt class="small-text">{{ one.title }}</dt>
@@ -28,7 +28,7 @@ const maxExceeded = computed(() => Math.max(1, ...props.figures.days.map(day => 
         :title="`${day.day}：${day.nothingArrived ? '没有数据' : `超标 ${day.exceeded} 次`}，下发督办 ${day.issued} 件`" />
     </div>
     <p v-if="figures.days.some(day => day.nothingArrived)" class="hint">
-      其中 {{ figures.days.filter(day => day.nothingArrived).length }} 天没有收到数据，不能判断是否超标。
+      其中 {{ figures.days.filter(day => day.nothingArrived).length }} 天未收到数据，无法判断是否超标。
     </p>
     <p class="hint ends"><span>{{ figures.days[0]?.day }}</span><span>{{ figures.days[figures.days.length - 1]?.day }}</span></p>
   </template>

@@ -22,14 +22,14 @@ const load = useLoad(() => get(`/api/reports/${id}`))
 useLive('reports', () => void load.reload())
 
 const acts = computed(() => actionButtons(load.data.value?.next, {
-  recount: { confirm: '重新统计会用最新数据重写文字，已做的修改将丢失。确定吗？' },
-  send: { confirm: '发送后，辖区各级在待办的“转办”里看到，已订阅的收到提醒。确定发送吗？' },
+  recount: { confirm: '重新统计将按最新数据重写文字，已作的修改将丢失。是否继续？' },
+  send: { confirm: '发送后，辖区各级在待办的“转办”中可查看，已订阅的人员将收到提醒。是否发送？' },
 }))
 const timeLine = computed(() => historyOf((load.data.value?.steps ?? []).map(step => ({ ...step, personName: step.who, kind: '' })).reverse()))
 const isEditing = ref(false)
 const dialogAct = ref<keyof typeof dialogs>()
 const dialogs = {
-  approve: { title: '审批通过', success: '已审批通过', next: '生成正式文件归档，摘要记入存证日志，不能再改。', own: [ownField('reason', '意见', 'long', { required: false })] },
+  approve: { title: '审批通过', success: '已审批通过', next: '生成正式文件归档，校验值记入存证日志，无法再修改。', own: [ownField('reason', '意见', 'long', { required: false })] },
   sendBack: { title: '退回修改', success: '已退回修改', verb: '退回', own: [ownField('reason', '意见', 'long')] },
 }
 
@@ -53,7 +53,7 @@ function onAction(key: string) {
         </template>
         <template #section-figures>
           <ReportFigures :figures="data.figures" :counted="data.counted" :at="data.head.madeAt" />
-          <p v-if="data.docxSha256" class="hint">归档文件摘要（SHA-256）<span class="code">{{ data.docxSha256 }}</span>，已记入存证日志。</p>
+          <p v-if="data.docxSha256" class="hint">归档文件校验值（SHA-256）<span class="code">{{ data.docxSha256 }}</span>，已记入存证日志。</p>
         </template>
       </DetailPage>
       <EditReport v-if="isEditing" :report="data" @done="isEditing = false; load.reload()" @cancel="isEditing = false" />

@@ -84,14 +84,14 @@ function pickCounty(code: string) {
 }
 
 const steps = computed(() => [
-  { word: '警情', reached: supervision.data?.alarms, stuck: [[supervision.data?.unanswered, 'near']] },
+  { word: '报警', reached: supervision.data?.alarms, stuck: [[supervision.data?.unanswered, 'near']] },
   { word: '督办单', reached: supervision.data?.orders, stuck: [[supervision.data?.overdue, 'over'], [supervision.data?.awaited, 'quiet']] },
   { word: '检查任务', reached: matters.data?.tasks, stuck: [[matters.data?.late, 'over']] },
   { word: '提请立案', reached: cases.data?.proposed, stuck: [[cases.data?.unapproved, 'near']] },
 ] as const)
 const columns = computed(() => [
-  { word: '废气超限', tally: outlets.data?.air.over, tone: 'over' }, { word: '废水超限', tally: outlets.data?.water.over, tone: 'over' },
-  { word: '警情未处置', tally: supervision.data?.unanswered, tone: 'near' }, { word: '任务超期', tally: matters.data?.late, tone: 'over' },
+  { word: '废气高于限值', tally: outlets.data?.air.over, tone: 'over' }, { word: '废水高于限值', tally: outlets.data?.water.over, tone: 'over' },
+  { word: '报警未处置', tally: supervision.data?.unanswered, tone: 'near' }, { word: '任务超期', tally: matters.data?.late, tone: 'over' },
   { word: '在办案件', tally: cases.data?.underway }, { word: '待答复投诉', tally: matters.data?.complaints },
 ])
 const endsSoon = computed(() => area.data?.hungUntil && toMillis(area.data.hungUntil) - now.value < 3 * DAY)
@@ -108,9 +108,9 @@ const endsSoon = computed(() => area.data?.hungUntil && toMillis(area.data.hungU
         <b v-for="(warning, at) in outlook.data?.warnings ?? []" :key="at" class="over">
           {{ warning.areaName }}重污染天气{{ words.ControlLevel[warning.level].word }}预警
         </b>
-        <a v-if="pressing.problem?.status === 401" class="near" href="/sign-in?then=/screen" role="alert">没有登录，或者登录、挂屏已到期。点这里登录</a>
+        <a v-if="pressing.problem?.status === 401" class="near" href="/sign-in?then=/screen" role="alert">未登录，或登录、大屏常驻显示已到期。点击此处登录</a>
         <span v-else-if="pressing.problem" class="near" role="alert">{{ pressing.problem.title }}，正在自动重试</span>
-        <span v-else-if="endsSoon" class="near">挂屏 {{ dayText(area.data!.hungUntil!) }}到期，请登录后续期</span>
+        <span v-else-if="endsSoon" class="near">大屏常驻显示 {{ dayText(area.data!.hungUntil!) }}到期，请登录后续期</span>
         <ScreenTools v-model="isTouring" class="tools" :class="{ resting: !stirred }" :hung-until="area.data?.hungUntil" :can-tour="parts.length > 0"
           @hung="refresh" />
         <span class="quiet">{{ dayText(now) }} 周{{ '一二三四五六日'[weekdayOf(dateText(now)) - 1] }}</span><b class="clock">{{ clockText(now) }}</b>
@@ -120,7 +120,7 @@ const endsSoon = computed(() => area.data?.hungUntil && toMillis(area.data.hungU
         <QualityBlock medium="air" :feed="quality" :outlets="outlets" /><QualityBlock medium="water" :feed="quality" :outlets="outlets" />
         <OnlineBlock :feed="outlets" />
       </div>
-      <ScreenBlock v-if="wide && parts.length" v-slot="{ data }" class="counties" title="各县区" :feed="outlets" :also="[supervision, matters, cases]">
+      <ScreenBlock v-if="wide && parts.length" v-slot="{ data }" class="counties" title="各区县" :feed="outlets" :also="[supervision, matters, cases]">
         <CountyTable :parts="parts" :county="look.county" :outlets="data" :columns="columns" @county="pickCounty" />
       </ScreenBlock>
 

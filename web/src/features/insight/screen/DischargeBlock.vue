@@ -17,10 +17,10 @@ const shownStates = (of: Outlets['air']) => states.filter(state => count(of[stat
 <template>
   <ScreenBlock v-slot="{ data: { [medium]: of } }" :title="medium === 'air' ? '废气' : '废水'" :feed="feed" :until="feed.data?.until">
     <p v-if="count(of.within) + count(of.over)" class="figure">
-      <TallyLink class="big" :tally="of.within" /> <span class="quiet">/ <TallyLink :tally="of.all" /> 个未超限</span>
+      <TallyLink class="big" :tally="of.within" /> <span class="quiet">/ <TallyLink :tally="of.all" /> 个未高于限值</span>
     </p>
-    <p v-else class="figure quiet none">{{ count(of.unjudged) ? '数据没有判定'
-      : count(of.noLimit) ? '没有可比的数据' : count(of.all) ? '没有有效数据' : '没有联网的排放口' }}</p>
+    <p v-else class="figure quiet none">{{ count(of.unjudged) ? '数据未判定'
+      : count(of.noLimit) ? '暂无可比的数据' : count(of.all) ? '暂无有效数据' : '暂无联网的排放口' }}</p>
     <div class="bar" aria-hidden="true">
       <i v-for="state in shownStates(of)" :key="state" :class="state" :style="{ flexGrow: count(of[state]) }" />
       <i v-if="count(of.within) > count(of.near)" class="fine" :style="{ flexGrow: count(of.within) - count(of.near) }" />

@@ -18,7 +18,7 @@ const oldest = computed(() => [...days.value].sort((one, other) => one.issuedAt.
     <p class="notes">
       <RouterLink to="/forecast-board" target="_blank">{{ area.name }}预报</RouterLink>
       <span v-if="area.level" class="over">达到{{ words.ControlLevel[area.level].word }}预警条件</span>
-      <span class="quiet cut">{{ stale ? '没有取到最新的 · ' : '' }}{{ issuedText(oldest.issuedAt) }} {{ plainText(oldest.issuer) }}发布</span>
+      <span class="quiet cut">{{ stale ? '未获取到最新数据 · ' : '' }}{{ issuedText(oldest.issuedAt) }} {{ plainText(oldest.issuer) }}发布</span>
     </p>
     <p class="notes">
       <span v-for="one in days" :key="one.id">

@@ -31,8 +31,8 @@ const session = useSession()
     <p v-if="matter.crew && matter.attention !== 'coming'" class="cut quiet">已派{{ plainText(matter.crew) }}</p>
     <template v-if="matter.sendable">
       <PairOffers v-if="session.may('dispatchTasks')" :key="matter.id" class="pairs" :errand="matter" @tried="emit('tried')" />
-      <p v-else-if="session.post" class="quiet">由负责派发的人员派人。</p>
-      <a v-else class="way" href="/sign-in?then=/screen">登录后派人</a>
+      <p v-else-if="session.post" class="quiet">由负责派发的人员派发。</p>
+      <a v-else class="way" href="/sign-in?then=/screen">登录后派发</a>
     </template>
   </div>
 </template>

@@ -20,7 +20,7 @@ const absentTallies = ({ silent, loggers }: Outlets) =>
       <TallyLink :tally="data.loggers.online"><span class="big">{{ online.percent }}</span> <span class="quiet">%</span></TallyLink>
       <span class="quiet">数采仪<br>{{ online.online }}/{{ online.all }}</span>
     </p>
-    <p v-else class="quiet none">没有数采仪</p>
+    <p v-else class="quiet none">暂无数采仪</p>
     <p class="notes">
       <TallyLink v-for="tally in absentTallies(data)" :key="tally.title" v-slot="{ value }" class="near"
         :tally="tally">{{ tally.title }} {{ value }}</TallyLink>

@@ -36,11 +36,11 @@ const discharge = computed(() => props.outlets.data?.[props.medium])
     </template>
     <template v-else-if="gradedSections.length">
       <p class="figure">
-        <RouterLink to="/water" target="_blank" class="count" title="最新一日水质为优或者良好的断面">
+        <RouterLink to="/water" target="_blank" class="count" title="最新一日水质为优或良好的断面">
           <span class="big">{{ gradedSections.filter(one => one.good).length }}</span>
           <span class="quiet">
             / {{ gradedSections.length }} 个断面优良
-            <span v-if="staleDays[0]" class="near cut">最旧的是{{ ageText(staleDays[0], now) }}的</span>
+            <span v-if="staleDays[0]" class="near cut">最早数据为{{ ageText(staleDays[0], now) }}</span>
           </span>
         </RouterLink>
       </p>
@@ -50,14 +50,14 @@ const discharge = computed(() => props.outlets.data?.[props.medium])
         </span>
       </p>
     </template>
-    <p v-else class="quiet none">断面没有数据</p>
+    <p v-else class="quiet none">断面无数据</p>
     <p v-if="discharge && sumIn(discharge.all.parts, division)" class="notes" :class="{ stale: isOld(outlets.data?.until, now) }">
       <TallyLink v-slot="{ value }" class="quiet" :tally="discharge.all">{{ medium === 'air' ? '废气' : '废水' }}排口 {{ value }}</TallyLink>
-      <TallyLink v-if="sumIn(discharge.over.parts, division)" v-slot="{ value }" class="over" :tally="discharge.over">超限 {{ value }}</TallyLink>
+      <TallyLink v-if="sumIn(discharge.over.parts, division)" v-slot="{ value }" class="over" :tally="discharge.over">高于限值 {{ value }}</TallyLink>
       <TallyLink v-else-if="sumIn(discharge.unjudged.parts, division)" v-slot="{ value }" class="unjudged" :tally="discharge.unjudged">
         未判定 {{ value }}
       </TallyLink>
-      <TallyLink v-else v-slot="{ value }" class="quiet" :tally="discharge.within">未超限 {{ value }}</TallyLink>
+      <TallyLink v-else v-slot="{ value }" class="quiet" :tally="discharge.within">未高于限值 {{ value }}</TallyLink>
     </p>
   </ScreenBlock>
   <DischargeBlock v-else :medium="medium" :feed="outlets" />

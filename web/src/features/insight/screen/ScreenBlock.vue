@@ -24,7 +24,7 @@ const stoppedAt = computed(() => {
 })
 const stamp = computed(() => {
   const at = stoppedAt.value
-  if (at !== undefined) return Number.isNaN(at) ? '没有取到' : `停在 ${now.value - at > DAY ? dayText(at) : clockText(at)}`
+  if (at !== undefined) return Number.isNaN(at) ? '获取失败' : `停在 ${now.value - at > DAY ? dayText(at) : clockText(at)}`
   if (Number.isNaN(queriedAt.value)) return '正在查询'
   return `${props.until ? `至 ${Number(clockText(props.until).slice(0, 2))} 时 · ` : ''}${clockText(queriedAt.value)}`
 })

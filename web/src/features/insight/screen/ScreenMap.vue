@@ -118,7 +118,7 @@ const nameLabels = computed(() => {
         <circle r="26" /><text>{{ matter.number }}</text>
       </g>
       <a v-else-if="crew" class="crew" :class="crew.onSite ? 'there' : 'coming'" :href="`/tasks/${crew.taskId}`" target="_blank" :aria-label="crew.target">
-        <title>{{ crew.names.join('、') }}{{ crew.onSite ? '正在' : '今天去' }}{{ crew.target }}</title>
+        <title>{{ crew.names.join('、') }}{{ crew.onSite ? '正在' : '今日检查' }}{{ crew.target }}</title>
         <circle r="20" class="ring" /><circle cy="-5" r="5.5" /><path d="M-10 10a10 8 0 0 1 20 0z" />
       </a>
     </g>

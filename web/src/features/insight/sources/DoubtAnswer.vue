@@ -15,7 +15,7 @@ async function lookUp() {
     doubt.value = await get(`/api/public/doubts/${encodeURIComponent(code.value.trim())}`)
   }
   catch (problem) {
-    fault.value = problem instanceof Problem && problem.code === 'not-found' ? '没有这个查询码，请核对后再查。' : '暂时不能查询，请稍后再试。'
+    fault.value = problem instanceof Problem && problem.code === 'not-found' ? '查询码不存在，请核对后重试。' : '暂时无法查询，请稍后再试。'
   }
 }
 </script>

@@ -25,7 +25,7 @@ async function send() {
     receipt.value = await call('POST', '/api/public/doubts', { enterpriseId: props.enterprise, figure: figure.value, text: text.value })
   }
   catch (problem) {
-    fault.value = problem instanceof Problem ? problem.title : '没有发出，请稍后再试。'
+    fault.value = problem instanceof Problem ? problem.title : '提交失败，请稍后再试。'
   }
   isSending.value = false
 }
@@ -36,7 +36,7 @@ async function send() {
     <template v-if="receipt">
       <h2>已收到</h2>
       <p>查询码 <b class="code">{{ receipt.code }}</b></p>
-      <p>生态环境部门会在 {{ dayText(receipt.dueAt) }}前答复。答复显示在企业页面上，也可以凭查询码在“<RouterLink to="/doubts">查质疑答复</RouterLink>”中查看。</p>
+      <p>生态环境部门将在 {{ dayText(receipt.dueAt) }}前答复。答复显示在企业页面上，也可凭查询码在“<RouterLink to="/doubts">查质疑答复</RouterLink>”中查看。</p>
       <button type="button" @click="open = false">知道了</button>
     </template>
     <form v-else @submit.prevent="send">
@@ -44,7 +44,7 @@ async function send() {
       <label for="doubted">有疑问的数据</label>
       <select id="doubted" v-model="figure" required><option v-for="one in figures" :key="one">{{ one }}</option></select>
       <label for="doubt">哪里有误</label>
-      <textarea id="doubt" v-model="text" rows="5" maxlength="500" required placeholder="例如：当天企业已经停产，数据不应是这个数值。不需要填写姓名和电话。" />
+      <textarea id="doubt" v-model="text" rows="5" maxlength="500" required placeholder="例如：当天企业已停产，数据不应是该数值。无需填写姓名和电话。" />
       <p v-if="fault" role="alert" class="fault">{{ fault }}</p>
       <p class="acts"><button type="button" @click="open = false">取消</button><button type="submit" class="main" :disabled="isSending">提交</button></p>
     </form>

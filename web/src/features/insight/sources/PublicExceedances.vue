@@ -23,8 +23,8 @@ const monthName = (key: string) => `${key.slice(0, 4)}年${Number(key.slice(5))}
           <option v-for="one in data.months" :key="one" :value="one">{{ monthName(one) }}</option>
         </select>
       </header>
-      <p class="hint">数据至{{ dayName(data.until) }}，共 {{ data.enterprises.length }} 家。超标不等于已经认定违法；数据更正后，名单随之更正。</p>
-      <p v-if="!data.enterprises.length" class="card">这个月没有判定为超标的自动监测数据。</p>
+      <p class="hint">数据至{{ dayName(data.until) }}，共 {{ data.enterprises.length }} 家。超标不等于已认定违法；数据更正后，名单随之更正。</p>
+      <p v-if="!data.enterprises.length" class="card">该月无判定为超标的自动监测数据。</p>
       <section v-for="(row, at) in data.enterprises" :key="at" class="card">
         <header>
           <h2 v-if="row.id"><RouterLink :to="`/sources/${row.id}`">{{ plainText(row.name) }}</RouterLink></h2><h2 v-else>{{ plainText(row.name) }}</h2>
@@ -32,12 +32,12 @@ const monthName = (key: string) => `${key.slice(0, 4)}年${Number(key.slice(5))}
         </header>
         <dl class="term-list">
           <dt>超标</dt><dd><b class="fault">{{ row.days.length }} 天</b>（{{ row.days.map(day => Number(day.slice(8))).join('、') }}日）。{{ plainText(row.say) }}</dd>
-          <dt>督办</dt><dd>{{ row.orders ? `下发 ${row.orders} 份，企业已反馈 ${row.answered} 份，已办结 ${row.closed} 份` : '没有可以公开的督办' }}</dd>
+          <dt>督办</dt><dd>{{ row.orders ? `下发 ${row.orders} 份，企业已反馈 ${row.answered} 份，已办结 ${row.closed} 份` : '暂无可公开的督办' }}</dd>
           <dt>此后</dt>
           <dd>
             <p v-for="(line, place) in row.since" :key="place">{{ dayName(line.on) }} <RouterLink :to="line.path ?? ''">{{ plainText(line.title) }}</RouterLink>
               <span class="hint"> {{ plainText(line.say) }}</span></p>
-            <span class="hint">{{ row.since.length ? '以上是此后公开的全部处理，不一定都因这个月的超标。' : '暂无公开的处罚决定或者黄红牌。' }}</span>
+            <span class="hint">{{ row.since.length ? '以上为此后公开的全部处理情况，不一定均因该月超标作出。' : '暂无公开的处罚决定或黄红牌。' }}</span>
           </dd>
         </dl>
       </section>

@@ -29,7 +29,7 @@ const figures = computed(() => [
     <template #default="{ data }">
       <header class="in-row-wide to-ends gap-below">
         <div><h1>{{ plainText(data.name) }}</h1><p>{{ data.industryName }}，{{ plainText(data.address) || data.divisionName }}</p></div>
-        <RouterLink class="follow" :to="`/sources/${id}/follow`">关注这家企业</RouterLink>
+        <RouterLink class="follow" :to="`/sources/${id}/follow`">关注该企业</RouterLink>
       </header>
       <section v-if="exceededDays.length" class="over">
         <div>
@@ -42,12 +42,12 @@ const figures = computed(() => [
           <section v-for="outlet in data.figures.outlets" :key="outlet.name">
             <div class="title">
               <h2>{{ plainText(outlet.name) }}</h2>
-              <span>{{ outlet.at ? `${shortText(outlet.at)} 起的小时均值，未经审核` : '近 24 小时没有数据' }}</span>
+              <span>{{ outlet.at ? `${shortText(outlet.at)} 起的小时均值，未经审核` : '近 24 小时无数据' }}</span>
             </div>
             <ul v-if="outlet.values.length" class="values unmarked">
               <li v-for="value in outlet.values" :key="value.name">
                 <span>{{ value.name }}</span>
-                <b v-if="value.value !== null">{{ shortNumber(value.value) }}</b><b v-else class="word" :title="'这个数值不计入'">{{ value.word ?? '未上传' }}</b>
+                <b v-if="value.value !== null">{{ shortNumber(value.value) }}</b><b v-else class="word" :title="'该数值不计入'">{{ value.word ?? '未上传' }}</b>
                 <span v-if="value.limit && value.lower === null && value.value !== null" class="bar" role="img"
                   :aria-label="`限值的 ${Math.round(Number(value.value) / Number(value.limit) * 100)}%`">
                   <i :class="{ high: Number(value.value) > Number(value.limit) }"
@@ -70,15 +70,15 @@ const figures = computed(() => [
         <aside>
           <section>
             <div class="title"><h2>监管记录</h2></div>
-            <p v-if="!data.events.length" class="none">没有公开的处罚、黄红牌和信用评价。</p>
+            <p v-if="!data.events.length" class="none">暂无公开的处罚、黄红牌和信用评价。</p>
             <dl v-for="(line, at) in data.events" :key="at">
               <dt>{{ paperDate(line.on) }}</dt>
               <dd><b>{{ plainText(line.title) }}</b><br>{{ plainText(line.say) }} <RouterLink v-if="line.path" :to="line.path">查看</RouterLink></dd>
             </dl>
           </section>
           <section>
-            <div class="title"><h2>今年排了多少</h2><span v-if="data.figures.yearUntil">截至 {{ paperDate(data.figures.yearUntil) }}</span></div>
-            <p v-if="!data.figures.year.length" class="none">没有核定许可排放量，或者今年暂无数据。</p>
+            <div class="title"><h2>本年累计排放量</h2><span v-if="data.figures.yearUntil">截至 {{ paperDate(data.figures.yearUntil) }}</span></div>
+            <p v-if="!data.figures.year.length" class="none">未核定许可排放量，或今年暂无数据。</p>
             <div v-for="row in data.figures.year" :key="row.name" class="year">
               <p><b>{{ shortNumber(row.tonnes) }}</b> 吨{{ row.name }}{{ row.incomplete ? '（数据不全）' : '' }}，许可 {{ shortNumber(row.permit) }} 吨</p>
               <span class="bar">

@@ -10,8 +10,8 @@ const read = (query: PublicQuery) => get('/api/public/sources', query)
 
 <template>
   <h1>查企业</h1>
-  <p class="hint">安装自动监测设备的企业现在排放多少、近 30 天怎样、受过什么处理，都可以在这里查看。</p>
-  <PublicList v-slot="{ rows }" :read="read" label="查找企业" example="企业名称、区县、行业" empty="目前没有安装自动监测设备的企业。">
+  <p class="hint">可在此查询已安装自动监测设备企业的当前排放、近 30 天排放情况及所受处理。</p>
+  <PublicList v-slot="{ rows }" :read="read" label="查找企业" example="企业名称、区县、行业" empty="暂无安装自动监测设备的企业。">
     <RouterLink v-for="row in rows" :key="row.id" :to="`/sources/${row.id}`" class="card">
       <b>{{ plainText(row.name) }}</b>
       <StateTag :word="row.standing" :tone="row.standing === '高于限值' ? 'bad' : row.standing === '正常' ? 'good' : 'plain'" />

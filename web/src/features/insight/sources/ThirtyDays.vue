@@ -25,7 +25,7 @@ const wordOf = (state: string) => kinds.find(kind => kind.state === state)?.word
   </div>
   <p class="legend"><span>{{ days.length ? dayName(days[0]!.day) : '' }}</span><span>{{ days.length ? dayName(days.at(-1)!.day) : '' }}</span></p>
   <p class="legend kinds"><span v-for="kind in kindCounts" :key="kind.state"><i :class="kind.state" /> {{ kind.word }} {{ kind.days }} 天</span></p>
-  <p v-if="gapNotes.length" class="legend">其中 {{ gapNotes.join('；') }}。“达标”只就有效数据而言。</p>
+  <p v-if="gapNotes.length" class="legend">其中 {{ gapNotes.join('；') }}。“达标”仅就有效数据而言。</p>
 </template>
 
 <style scoped>

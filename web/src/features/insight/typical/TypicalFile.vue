@@ -13,7 +13,7 @@ import { hiddenIn, piecesOf, type Piece } from '../publication/publication'
 const id = String(useRoute().params.id)
 const base = `/api/typical-cases/${id}` as const
 const session = useSession()
-const looks = { approve: { confirm: '发布后，任何人都可以查阅右栏的文本。' }, withdraw: { danger: true } }
+const looks = { approve: { confirm: '发布后，任何人均可查阅右栏的文本。' }, withdraw: { danger: true } }
 
 // A decision to hide or keep identifies its words, so it can be applied to whichever version is current.
 const decide = (piece: Piece, hidden: boolean) =>
@@ -26,7 +26,7 @@ const decide = (piece: Piece, hidden: boolean) =>
     :initial="(one, key) => key === 'edit' ? Object.fromEntries(one.fields.map(field => [field.key, field.before])) : {}"
     :facts="one => [['决定书文号', one.number], ['已隐去', `${hiddenIn(one.fields)} 处`]]">
     <template #default="{ thing, reload }">
-      <p class="hint gap-above">隐去的标红，拿不准的标黄。典型案例不点名：当事人的名称、代码和决定书文号也隐去。</p>
+      <p class="hint gap-above">已隐去的内容标红，存疑内容标黄。典型案例不点名：当事人的名称、代码和决定书文号一并隐去。</p>
       <DoubtTable :pieces="piecesOf(thing.fields)" :may-decide="thing.state === 'drafted' && session.may('publish')"
         @decide="(piece, hidden) => decide(piece, hidden).then(reload)" />
       <MaskedFields :fields="thing.fields" />

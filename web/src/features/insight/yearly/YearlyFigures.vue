@@ -43,16 +43,16 @@ function save() {
 <template>
   <ActionDialog v-model="model" v-model:open="open" title="填写数字" verb="保存" wide :save="save" @done="$emit('done')">
     <p class="ways in-row-wide">
-      本系统没有这些记录，请按本局的台账填写。“启用前的”只填没有导入的部分，系统把它与已有的记录相加。
-      <el-button size="small" @click="zeroTheRest">其余都是 0</el-button>
-      <el-checkbox v-model="isAdjusting">还要增减系统统计的数字</el-checkbox>
+      本系统无这些记录，请按本局的台账填写。“启用前的”仅填写未导入的部分，系统将其与已有的记录相加。
+      <el-button size="small" @click="zeroTheRest">其余均为 0</el-button>
+      <el-checkbox v-model="isAdjusting">调整系统统计的数字</el-checkbox>
     </p>
     <YearlyTable v-for="sheet in inputSheets" :key="sheet.title" v-slot="{ cell }" :sheet="sheet">
       <el-input-number v-model="model.figures[cell.figure.key]" :min="-(cell.figure.counted ?? 0)" :precision="cell.figure.money ? 2 : 0"
         :controls="false" :aria-label="cell.heading"
         class="figure" :class="{ money: cell.figure.money }" />
     </YearlyTable>
-    <FormField v-if="needsReason" v-slot="{ id: field }" field="typedNote" label="增减的理由" hint="这句话印在年报里。" required>
+    <FormField v-if="needsReason" v-slot="{ id: field }" field="typedNote" label="增减的理由" hint="该说明将印在年报中。" required>
       <el-input :id="field" v-model="model.typedNote" maxlength="500" placeholder="例如：1至5月的处罚取自原办案系统" />
     </FormField>
   </ActionDialog>

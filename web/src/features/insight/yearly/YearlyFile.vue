@@ -48,14 +48,14 @@ const initialValues = (one: Report) => ({ ...one, sentTo: one.sentTo ?? '', sent
       <template #default="{ thing }">
         <p class="words">{{ plainText(`${thing.drafted}\n${thing.words}`) }}</p>
         <p v-if="thing.knownFrom && thing.state === 'draft'" class="blank">
-          本系统从 {{ dayText(thing.knownFrom) }} 起才有记录。此前的处罚和检查只算导入的，请核对是否导全；标着“待填”的，请填写启用以前没有导入的数。
+          本系统自 {{ dayText(thing.knownFrom) }} 起有记录。此前的处罚和检查仅统计已导入的记录，请核对是否导入完整；标注“待填”的项目，请填写启用前未导入的数量。
         </p>
         <p class="ways in-row-wide">
           <el-button class="no-print" @click="perform(() => download(`${reportPath}/paper`), '已下载')">下载年报</el-button>
-          <b v-if="changedCount">统计以后有 {{ changedCount }} 个数字变了。{{ thing.state === 'draft' ? '请重新统计。' : '要更正的，请先退回或者撤下。' }}</b>
-          <span v-else class="hint">点数字看明细。保密的专案没有计入。</span>
+          <b v-if="changedCount">统计后有 {{ changedCount }} 个数字发生变化。{{ thing.state === 'draft' ? '请重新统计。' : '如需更正，请先退回或撤下。' }}</b>
+          <span v-else class="hint">点击数字查看明细。保密的专案未计入。</span>
         </p>
-        <p v-if="overstated" class="blank">行政许可的受理或者许可比申请多。除了上一年结转的，请核对是否填错。</p>
+        <p v-if="overstated" class="blank">行政许可的受理或许可多于申请数。如非上一年结转，请核对是否填错。</p>
         <LoadState :load="sheets">
           <template #default="{ data }">
             <YearlyTable v-for="sheet in data" :key="sheet.title" v-slot="{ cell: { text, figure, now } }" :sheet="sheet">

@@ -14,7 +14,7 @@ const id = String(useRoute().params.id)
     :looks="{ take: { primary: true }, answer: { primary: true } }"
     :facts="it => [['请求单位', it.asker], ['协助单位', it.helper], ['发出', shortText(it.askedAt)], ['联系人', it.contact]]">
     <template #default="{ thing }">
-      <p v-if="!thing.inHouse" class="hint said">对方不在本系统中：请下载协助调查函寄出，它的签收和答复由您登记。</p>
+      <p v-if="!thing.inHouse" class="hint said">对方未使用本系统，请下载协助调查函并寄出，再登记签收和答复情况。</p>
       <h3 class="gap-above">协助事项</h3>
       <p class="said">{{ plainText(thing.matter) }}</p>
       <template v-if="thing.answer"><h3 class="gap-above">调查情况</h3><p class="said">{{ plainText(thing.answer) }}</p></template>

@@ -6,5 +6,5 @@ import ListPage from '@/ui/ListPage.vue'
 
 <template>
   <ListPage name="assist-requests" path="/api/assist-requests" :row-path="row => `/assist-requests/${row.id}`"
-    :shows="['target', 'state', 'asker', 'helper', 'dueOn', 'number']" :empty="{ title: '没有协助调查', detail: '需要其他分局或者外地取证的，在线索页上点“请求协查”。', from: '/clues' }" />
+    :shows="['target', 'state', 'asker', 'helper', 'dueOn', 'number']" :empty="{ title: '暂无协助调查', detail: '如需其他分局或外地协助取证，请在线索页点击“请求协查”。', from: '/clues' }" />
 </template>

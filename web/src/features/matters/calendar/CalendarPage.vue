@@ -43,7 +43,7 @@ const menu = useMenuChoices()
         <header class="card head page-head">
           <div>
             <PageTitle />
-            <p class="hint">法定期限按这里的工作日计算。没有载入的年份不推算日期，只说最早可能的一天；没有正式安排的年份标“暂定”。</p>
+            <p class="hint">法定期限按本页的工作日计算。未载入的年份不推算具体日期，仅提示最早可能的日期；尚无正式安排的年份标注“暂定”。</p>
           </div>
           <el-button v-if="session.may('manageSettings') && menu.whole" type="primary" @click="isImportOpen = true">载入一年</el-button>
         </header>
@@ -68,7 +68,7 @@ const menu = useMenuChoices()
               </section>
               <section class="card">
                 <h2>载入记录</h2>
-                <p v-if="shown.year.loadings.length === 0" class="hint">{{ shown.year.provisional ? '没有载入过，按周末和固定日期的节日推算。' : '随程序发布，没有另外载入过。' }}</p>
+                <p v-if="shown.year.loadings.length === 0" class="hint">{{ shown.year.provisional ? '尚未载入，按周末和固定日期的节日推算。' : '系统内置，未另行载入。' }}</p>
                 <article v-for="row in shown.year.loadings" :key="row.at" class="gap-above">
                   <p>
                     <DateTimeText :value="row.at" /> {{ plainText(row.byName) }}
@@ -85,7 +85,7 @@ const menu = useMenuChoices()
                       </tr>
                     </tbody>
                   </table>
-                  <p v-else class="hint">没有期限因此变动。</p>
+                  <p v-else class="hint">暂无期限因此变动。</p>
                 </article>
               </section>
             </template>

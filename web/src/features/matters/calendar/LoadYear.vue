@@ -58,18 +58,18 @@ function onLoaded() {
 </script>
 
 <template>
-  <ActionDialog v-model="model" v-model:open="open" title="载入工作日历" verb="载入" next="用到这一年的未了结期限当即重算，原来的日期记入办理记录。" :save="save" @done="onLoaded">
-    <FormField v-slot="{ id }" field="text" label="日历文件" required hint="Excel、WPS 表格、CSV 或 JSON，一次一个年份。列名：日期、是否工作日（或类型）、名称。列出全年，或者只列放假和调休的日子。">
+  <ActionDialog v-model="model" v-model:open="open" title="载入工作日历" verb="载入" next="涉及该年度的未到期及未办结期限将立即重算，原日期记入办理记录。" :save="save" @done="onLoaded">
+    <FormField v-slot="{ id }" field="text" label="日历文件" required hint="Excel、WPS 表格、CSV 或 JSON，一次一个年份。列名：日期、是否工作日（或类型）、名称。列出全年，或只列放假和调休的日子。">
       <FileChoice :id="id" accept=".xlsx,.xls,.csv,.txt,.json" @chosen="previewFile" />
     </FormField>
     <p v-if="fault" class="fault gap-below" role="alert">{{ fault }}</p>
     <section v-else-if="preview && model.file" class="read" aria-label="读到的内容">
-      <b>读到 {{ preview.year }} 年的安排，请对照通知核对</b>
+      <b>已读取 {{ preview.year }} 年的安排，请对照通知核对</b>
       <p v-if="warning" class="fault gap-below" role="status">{{ warning }}</p>
       <p v-for="[title, days] in lines" :key="title">{{ title }}：{{ days.join('、') }}</p>
     </section>
     <FormField v-slot="{ id }" field="provisional" label="性质">
-      <el-checkbox :id="id" v-model="model.provisional">暂定：国务院办公厅尚未发布这一年的安排（据此算出的日期标“暂定”，不印在文书上）</el-checkbox>
+      <el-checkbox :id="id" v-model="model.provisional">暂定：国务院办公厅尚未发布该年度的安排（据此算出的日期标“暂定”，不印在文书上）</el-checkbox>
     </FormField>
     <FormField v-slot="{ id }" field="document" label="依据" required>
       <el-input :id="id" v-model="model.document" :placeholder="model.provisional ? '例如：按周末和固定日期的节日推算' : '例如：国务院办公厅关于2027年部分节假日安排的通知'" />

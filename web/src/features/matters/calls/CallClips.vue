@@ -34,7 +34,7 @@ const editedMark = shallowRef<Mark>()
       </ul>
     </template>
     <RequestForm v-if="editedMark" open method="PUT" :path="`/api/tasks/${taskId}/video-calls/marks/${editedMark.id}`" title="连线片段" verb="保存"
-      next="录像本身不变，这次修改记入办理记录。" :initial="editedMark" :overrides="{ note: { kind: 'long' } }" :extra-body="{ version: editedMark.version }"
+      next="录像本身不变，本次修改记入办理记录。" :initial="editedMark" :overrides="{ note: { kind: 'long' } }" :extra-body="{ version: editedMark.version }"
       @update:open="editedMark = undefined" @done="load.reload" />
   </div>
 </template>

@@ -28,7 +28,7 @@ async function startMicrophone() {
   try {
     voice.value = await navigator.mediaDevices.getUserMedia({ audio: microphone })
     if (isUnmounted) return stopMicrophone()
-    for (const track of voice.value.getTracks()) track.onended = () => { micFault.value = '麦克风断开了。' }
+    for (const track of voice.value.getTracks()) track.onended = () => { micFault.value = '麦克风已断开。' }
     connection.value = publish(offer => call('POST', `/api/tasks/${props.taskId}/video-calls/${props.id}/send`, offer), voice.value)
   } catch (fault) {
     micFault.value = deviceTrouble(fault, '麦克风')
@@ -53,8 +53,8 @@ function hangUp() {
 <template>
   <div class="in-column-close">
     <LivePlayer :signal="signal" label="现场画面" sound />
-    <p v-if="micFault" role="alert">现场听不到您：{{ micFault }} <el-button size="small" @click="startMicrophone">再试一次</el-button></p>
-    <p v-else-if="connection?.state.value !== 'live'" class="hint">现场还听不到您：{{ connection?.trouble.value || '正在接通麦克风。浏览器询问时，请选“允许”。' }}</p>
+    <p v-if="micFault" role="alert">现场无法听到您的声音：{{ micFault }} <el-button size="small" @click="startMicrophone">重试</el-button></p>
+    <p v-else-if="connection?.state.value !== 'live'" class="hint">现场暂时无法听到您的声音：{{ connection?.trouble.value || '正在接通麦克风。浏览器询问时，请选“允许”。' }}</p>
     <p>
       <el-button type="primary" @click="mark">标记此刻</el-button>
       <el-button :aria-pressed="muted" @click="muted = !muted">{{ muted ? '已静音' : '静音' }}</el-button>

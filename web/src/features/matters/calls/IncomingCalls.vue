@@ -77,12 +77,12 @@ const describePlace = ({ place, beyondFence }: Row) =>
       <p role="alert"><b>{{ plainText(one.personName) }}{{ stateOf(one) }}</b> <span class="hint">{{ shortText(one.rungAt) }}</span></p>
       <p><RouterLink :to="`/tasks/${one.taskId}`" :title="one.number">{{ plainText(one.target) }}</RouterLink></p>
       <p class="hint">{{ describePlace(one) }}</p>
-      <p v-if="one.silent && !one.missed" class="hint">现场的信号中断了，恢复后自动接上；超过 5 分钟自动结束。</p>
+      <p v-if="one.silent && !one.missed" class="hint">现场信号中断，恢复后自动重连；超过 5 分钟自动结束。</p>
       <CallWindow v-if="one.id === answeredId" :id="one.id" :task-id="one.taskId" @left="answeredId = undefined">
         <el-button @click="isEnlarged = !isEnlarged">{{ isEnlarged ? '缩小' : '放大' }}</el-button>
       </CallWindow>
       <p v-else>
-        <el-button v-if="one.missed" @click="$router.push('/outings')">去联络</el-button>
+        <el-button v-if="one.missed" @click="$router.push('/outings')">联络</el-button>
         <el-button v-else :type="one.answererName && !one.mine ? 'default' : 'primary'" :disabled="!!answeredId" @click="answer(one)">
           {{ one.mine ? '继续接听' : one.answererName ? '接替' : '接听' }}
         </el-button>

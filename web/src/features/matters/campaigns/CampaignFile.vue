@@ -105,7 +105,7 @@ function addSiteAt(lon: number, lat: number) {
         <div class="name">
           <h1>
             {{ plainText(headline) }}：<span v-if="open" class="bad">{{ open }} 个问题未整改</span>{{ open && left ? '，' : '' }}{{
-              left ? `${left} 个点位未检查` : open ? '' : progress.totals.points ? '点位都已查完，没有未改的问题' : '暂无点位' }}
+              left ? `${left} 个点位未检查` : open ? '' : progress.totals.points ? '点位已全部检查，无未整改问题' : '暂无点位' }}
           </h1>
           <p class="hint">
             <StateTag v-if="isWithdrawn" word="已撤回" tone="paused" /><StateTag v-else v-bind="words.CampaignState[file.thing.state]" />
@@ -136,7 +136,7 @@ function addSiteAt(lon: number, lat: number) {
         <section class="panel ground">
           <header>
             <h2>{{ file.thing.kind === 'exams' ? '考点与周边' : '点位分布' }}</h2>
-            <span v-if="file.thing.kind === 'exams'" class="hint">{{ picking ? '请在图上点考点的位置' : '圈内在产的单位自动列为点位' }}</span>
+            <span v-if="file.thing.kind === 'exams'" class="hint">{{ picking ? '请在地图上点选考点位置' : '范围内的在产单位自动列为点位' }}</span>
             <span class="more" />
             <button v-if="narrowing.site" type="button" class="as-link" @click="narrowing = {}">全部考点</button>
             <template v-if="findAction('sites')">
@@ -155,7 +155,7 @@ function addSiteAt(lon: number, lat: number) {
             <span>已排值守 <b>{{ sites.filter(site => site.keeper).length }} / {{ sites.length }}</b></span>
             <span>承诺停工 <b>{{ board.spots.filter(spot => spot.pledgedOn).length }}</b></span>
             <RingComplaints v-if="board.complaints" :board="board" :site="narrowing.site" />
-            <RouterLink :to="narrowing.site ? `/exam-sites/${narrowing.site}` : '/exam-sites'" class="more">{{ narrowing.site ? '这个考点' : '值守表' }} ›</RouterLink>
+            <RouterLink :to="narrowing.site ? `/exam-sites/${narrowing.site}` : '/exam-sites'" class="more">{{ narrowing.site ? '该考点' : '值守表' }} ›</RouterLink>
           </footer>
         </section>
         <OpenProblems :id="id" v-model:selected="selected" :board="board" @done="load.reload()" />

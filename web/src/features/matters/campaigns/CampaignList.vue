@@ -13,15 +13,15 @@ const totalsById = computed(() => new Map(totals.data.value?.map(one => [one.cam
 <template>
   <ListPage name="campaigns" path="/api/campaigns" :row-path="row => `/campaigns/${row.id}`"
     :adds="{ after: 'until', column: { key: 'id', label: '已查点位', minWidth: 190 } }"
-    :empty="{ title: '暂无行动', detail: '专项执法、监督帮扶、绿色护考、排查都在这里组织：定点位、分组、每天看进展、按周编发通报。' }">
-    <template #actions="{ reload }"><RequestButton path="/api/campaigns" word="新建行动" next="建好后添加检查组和点位，再启动。" permission="dispatchTasks"
+    :empty="{ title: '暂无行动', detail: '在此组织专项执法、监督帮扶、绿色护考和排查，可确定点位、分组、查看每日进展、按周编发通报。' }">
+    <template #actions="{ reload }"><RequestButton path="/api/campaigns" word="新建行动" next="创建后添加检查组和点位，再启动。" permission="dispatchTasks"
       @done="reload" /></template>
     <template #cell-id="{ row }">
       <span v-if="totalsById.get(row.id)" class="done">
         <span class="bar" aria-hidden="true"><i :style="{ width: `${totalsById.get(row.id)!.done / totalsById.get(row.id)!.points * 100}%` }" /></span>
         {{ totalsById.get(row.id)!.done }}/{{ totalsById.get(row.id)!.points }}，有问题 {{ totalsById.get(row.id)!.found }}
       </span>
-      <span v-else class="hint">没有点位</span>
+      <span v-else class="hint">暂无点位</span>
     </template>
   </ListPage>
 </template>

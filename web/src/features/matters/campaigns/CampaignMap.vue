@@ -23,7 +23,7 @@ const rings = computed(() => props.board.sites.filter(site => !by.value.site || 
   return {
     site, border: borderOf({ middle: [site.longitude, site.latitude], km: site.radius / 1000 }),
     tone: open ? 'bad' as const : left ? 'near' as const : 'accent' as const,
-    words: outstanding || (problems ? '已查完，问题已整改' : points ? '已查完' : '圈内没有点位'),
+    words: outstanding || (problems ? '已查完，问题已整改' : points ? '已查完' : '范围内无点位'),
   }
 }))
 const areas = computed(() => rings.value.map(({ site, border, tone }): MapArea =>

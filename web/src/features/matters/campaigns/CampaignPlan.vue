@@ -31,7 +31,7 @@ const steps = computed(() => {
       </button>
     </span>
     <b v-if="plan.approval && (from < plan.approval.from || until > plan.approval.until)" class="open">
-      批准的期间是 {{ dayText(plan.approval.from) }} 至 {{ dayText(plan.approval.until) }}，超出的部分须重新报批
+      批准的期间为 {{ dayText(plan.approval.from) }} 至 {{ dayText(plan.approval.until) }}，超出的部分须重新报批
     </b>
     <span v-if="plan.needsApproval" class="hint">{{ from.slice(0, 4) }}年本局自定的专项检查共 {{ plan.ofYear }} 次</span>
     <span v-for="one in plan.guests" :key="one.personId">

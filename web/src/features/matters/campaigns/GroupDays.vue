@@ -43,7 +43,7 @@ async function sharePoints() {
 <template>
   <section class="panel">
     <header>
-      <h2>每天、各组检查数量</h2><span class="hint">已查 {{ totals.done }} / {{ totals.points }}</span>
+      <h2>各组每日检查数量</h2><span class="hint">已查 {{ totals.done }} / {{ totals.points }}</span>
       <button v-if="mayDispatch" type="button" class="as-link more" @click="emit('group')">添加检查组 ›</button>
     </header>
     <div class="rows">
@@ -86,8 +86,8 @@ async function sharePoints() {
       </table>
     </div>
     <footer v-if="rebalance && mayDispatch" class="help">
-      <span>{{ plainText(rebalance.from) }}还剩 {{ rebalance.left }} 个点位；{{ plainText(rebalance.to) }}已查完</span>
-      <el-button size="small" class="more" @click="sharePoints">分 {{ rebalance.count }} 个给{{ plainText(rebalance.to) }}</el-button>
+      <span>{{ plainText(rebalance.from) }}剩余 {{ rebalance.left }} 个点位；{{ plainText(rebalance.to) }}已查完</span>
+      <el-button size="small" class="more" @click="sharePoints">分配 {{ rebalance.count }} 个给{{ plainText(rebalance.to) }}</el-button>
     </footer>
   </section>
 </template>

@@ -30,14 +30,14 @@ function openForm(point: Point) {
   <LoadState :load="load">
     <template #default="{ data }">
       <section v-if="!data.length" class="card joined">
-        <h1>今天没有您参加的行动</h1>
-        <p class="hint">主办单位邀请您并启动行动以后，行动期间在这里显示您的点位。行动结束后不再显示。</p>
+        <h1>今日暂无您参加的行动</h1>
+        <p class="hint">受邀参加的行动启动后，在此显示您负责的点位；行动结束后不再显示。</p>
         <el-button @click="load.reload()">刷新</el-button>
       </section>
       <section v-for="one in data" :key="one.id" class="card joined">
-        <h1>{{ plainText(one.title) }}：{{ countWaiting(one.points) ? `还有 ${countWaiting(one.points)} 个点位未检查` : '没有待查的点位' }}</h1>
+        <h1>{{ plainText(one.title) }}：{{ countWaiting(one.points) ? `还有 ${countWaiting(one.points)} 个点位未检查` : '暂无待查的点位' }}</h1>
         <p class="hint">
-          {{ dayText(one.from) }} 至 {{ dayText(one.until) }} · {{ plainText(one.group ?? '全部点位') }} · 派发给本地执法人员的点位，在他们到场后显示
+          {{ dayText(one.from) }} 至 {{ dayText(one.until) }} · {{ plainText(one.group ?? '全部点位') }} · 派发给本地执法人员的点位，在其到场后显示
           <button type="button" class="as-link" @click="load.reload()">刷新</button>
         </p>
         <details><summary>行动方案</summary><p class="said written">{{ plainText(one.scheme) }}</p></details>
@@ -57,7 +57,7 @@ function openForm(point: Point) {
   <RequestForm v-if="chosenPoint" v-model:open="isFormOpen" :path="`/api/guest-points/${chosenPoint.id}/${chosenPoint.inspected ? 'accompany' : 'record'}`"
     :title="`${wordOf(chosenPoint)}：${plainText(chosenPoint.name)}`" verb="登记" :extra-body="{ version: chosenPoint.version }"
     :initial="chosenPoint.inspected ? { note: chosenPoint.accompanied } : chosenPoint.state === 'clean' ? { result: 'clean', note: chosenPoint.note } : {}"
-    :next="chosenPoint.inspected ? '记入本地执法人员的检查任务；再登记一次即更正。' : '有问题的列入主办单位的问题清单；登记错了，请他们撤回。'" @done="load.reload()" @stale="load.reload()" />
+    :next="chosenPoint.inspected ? '记入本地执法人员的检查任务；如需更正，请重新登记。' : '发现的问题列入主办单位的问题清单；如登记有误，请联系主办单位撤回。'" @done="load.reload()" @stale="load.reload()" />
 </template>
 
 <style scoped>

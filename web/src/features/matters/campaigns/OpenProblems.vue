@@ -50,7 +50,7 @@ async function recheck(problem: Finding) {
     </header>
     <ol v-if="openProblems.length" ref="list">
       <li v-for="(one, at) in openProblems" :key="one.id" :class="{ chosen: one.pointId === selected }">
-        <button type="button" class="figure" :aria-label="`在地图上看第 ${at + 1} 个问题`" @click="selected = one.pointId ?? ''"><span>{{ at + 1 }}</span></button>
+        <button type="button" class="figure" :aria-label="`在地图上查看第 ${at + 1} 个问题`" @click="selected = one.pointId ?? ''"><span>{{ at + 1 }}</span></button>
         <div>
           <RouterLink :to="`/problems/${one.id}`" class="matter">{{ plainText(one.matter) }}</RouterLink>
           <p class="hint">{{ plainText(placeOf(one)) }}</p>
@@ -69,7 +69,7 @@ async function recheck(problem: Finding) {
         </div>
       </li>
     </ol>
-    <p v-else class="hint none">{{ board.problems.length ? '发现的问题都已整改销号。' : '尚未发现问题。' }}</p>
+    <p v-else class="hint none">{{ board.problems.length ? '发现的问题均已整改销号。' : '尚未发现问题。' }}</p>
   </section>
 </template>
 

@@ -29,15 +29,15 @@ async function openDiscoverForm() {
   ;[version.value, place.value, isDiscoverOpen.value] = [file.version, { longitude, latitude }, true]
 }
 async function inspect() {
-  if (!await confirmAction(`为“${plainText(props.point.name)}”派发现场检查，占用它本年度的检查次数。`, '派发检查')) return
+  if (!await confirmAction(`为“${plainText(props.point.name)}”派发现场检查，计入该企业本年度检查次数。`, '派发检查')) return
   const { version } = await get(pointPath())
   await perform(() => call('POST', `${pointPath()}/inspect`, { version }), '已派发，在任务中指定检查人员')
   emit('done')
 }
 async function remove() {
-  if (!await confirmAction(`把“${plainText(props.point.name)}”移出这次行动。`, '移除')) return
+  if (!await confirmAction(`将“${plainText(props.point.name)}”移出本次行动。`, '移除')) return
   const { version } = await get(pointPath())
-  await perform(() => call('POST', `${pointPath()}/remove`, { version, reason: '不属于这次行动' }), '已移除')
+  await perform(() => call('POST', `${pointPath()}/remove`, { version, reason: '不属于本次行动' }), '已移除')
   emit('done')
 }
 const reopen = async (body: FormValues) => post(`${pointPath()}/reopen`, { ...body, version: (await get(pointPath())).version })
@@ -67,10 +67,10 @@ async function restore() {
     <RouterLink v-else-if="point.taskId" :to="`/tasks/${point.taskId}`">查看任务</RouterLink>
     <RequestForm v-model:open="isReopenOpen" :path="`${pointPath()}/reopen`" :title="`撤回结果：${plainText(point.name)}`" verb="撤回"
       next="点位回到待查，尚未交办的问题一并撤回。" :own="reasonField()" :send="reopen" @done="emit('done')" />
-    <RequestForm v-model:open="isRecordOpen" :path="`${pointPath()}/record`" :title="`登记结果：${plainText(point.name)}`" verb="登记" next="有问题的自动列入问题清单。"
+    <RequestForm v-model:open="isRecordOpen" :path="`${pointPath()}/record`" :title="`登记结果：${plainText(point.name)}`" verb="登记" next="发现的问题自动列入问题清单。"
       :extra-body="{ version }"
       :initial="point.state === 'clean' ? { result: 'clean', note: point.note } : {}" @done="emit('done')" />
-    <RequestForm v-model:open="isDiscoverOpen" :path="`${pointPath()}/discover`" :title="`新发现：${plainText(point.name)}`" verb="登记" next="同时建立它的污染源档案。"
+    <RequestForm v-model:open="isDiscoverOpen" :path="`${pointPath()}/discover`" :title="`新发现：${plainText(point.name)}`" verb="登记" next="同时建立污染源档案。"
       :initial="place"
       :extra-body="{ version }" @done="emit('done')" />
   </div>

@@ -49,7 +49,7 @@ const whereabouts = ({ point, siteId, metres, pledgedOn }: Spot) =>
       <RequestButton v-if="!stage.ended" :path="`/api/campaigns/${campaign.id}/points`" word="添加点位" permission="dispatchTasks" size="small"
         :initial="() => (campaign.groups.length === 1 ? { group: campaign.groups[0]!.name } : {})" @done="emit('done')" />
     </header>
-    <p v-if="withheld" class="hint none">有的点位没有列出：待查的只对负责人和行动启动后登记结果的人员开放；已派发检查的，到达现场以前只对承办人和负责人开放。</p>
+    <p v-if="withheld" class="hint none">部分点位未列出：待查点位仅对负责人和行动启动后登记结果的人员开放；已派发检查的点位，到达现场前仅对承办人和负责人开放。</p>
     <el-table v-if="rows.length" :data="rows" size="small" :row-key="(spot: Spot) => spot.point.id">
       <el-table-column v-if="!isPhone" width="42">
         <template #header>
@@ -73,7 +73,7 @@ const whereabouts = ({ point, siteId, metres, pledgedOn }: Spot) =>
         <PointActs :point="row.point" v-bind="stage" @done="emit('done')" />
       </TableColumn>
     </el-table>
-    <p v-else-if="!withheld" class="hint none">{{ board.spots.length ? '没有这样的点位。' : '暂无点位：按标签添加企业，粘贴地点，或者查找地点周边的单位。' }}</p>
+    <p v-else-if="!withheld" class="hint none">{{ board.spots.length ? '暂无符合条件的点位。' : '暂无点位：按标签添加企业，粘贴地点，或查找地点周边的单位。' }}</p>
     <el-pagination v-if="matches.length > SIZE" v-model:current-page="page" layout="total, prev, pager, next" :total="matches.length" :page-size="SIZE" />
     <BulkBar :many="many" />
   </section>

@@ -7,7 +7,7 @@ import { paperDate, plainText } from '@/ui/format'
 <template>
   <h1>专项检查计划</h1>
   <PublicList v-slot="{ rows }" :read="(query: PublicQuery) => get('/api/public/campaigns', query)" label="查找专项检查" example="检查的名称"
-    empty="暂无公布的专项检查。专项检查经批准、备案后在这里公布。">
+    empty="暂无公布的专项检查。专项检查经批准、备案后在此公布。">
     <article v-for="row in rows" :key="row.id" class="card">
       <h2>{{ plainText(row.title) }}</h2>
       <p>{{ row.area }}，{{ paperDate(row.approval.from) }} 至 {{ paperDate(row.approval.until) }}</p>

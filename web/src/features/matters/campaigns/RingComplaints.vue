@@ -24,13 +24,13 @@ const slowestHours = computed(() => Math.max(...rows.value.map(one => one.hours 
   </button>
   <span v-else>圈内投诉 <b>0</b></span>
   <el-dialog v-model="open" :title="`圈内投诉（${rows.length} 件）`" width="min(900px, 94vw)" append-to-body>
-    <p class="hint">行动期间已登记为线索的投诉。没有选定企业、也没有位置的不在其中。</p>
+    <p class="hint">行动期间已登记为线索的投诉。不含既未选定企业又无位置的投诉。</p>
     <table class="ruled">
-      <thead><tr><th>对象</th><th>考点</th><th>登记时间</th><th>登记后多久到场</th><th>状态</th></tr></thead>
+      <thead><tr><th>对象</th><th>考点</th><th>登记时间</th><th>登记至到场用时</th><th>状态</th></tr></thead>
       <tbody><tr v-for="one in rows" :key="one.clueId">
         <td><RouterLink :to="`/clues/${one.clueId}`" @click="open = false">{{ plainText(one.target) }}</RouterLink><p class="hint">{{ one.number }}</p></td>
         <td>{{ plainText(one.near) }}</td><td>{{ shortText(one.registeredAt) }}</td>
-        <td>{{ one.hours === null ? '没有到场记录' : one.hours < 0 ? '登记以前已到场' : hoursText(one.hours) }}</td>
+        <td>{{ one.hours === null ? '无到场记录' : one.hours < 0 ? '登记前已到场' : hoursText(one.hours) }}</td>
         <td><StateTag v-bind="words.ClueState[one.state]" /></td>
       </tr></tbody>
     </table>

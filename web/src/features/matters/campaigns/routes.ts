@@ -6,7 +6,7 @@ export default [
   { path: '/campaigns/:id', component: () => import('./CampaignFile.vue'), meta: { title: '行动', permission: 'readCases' } },
   { path: '/guest-points', component: () => import('./GuestPoints.vue'), meta: { permission: 'joinCampaigns' } },
   ...generatedRoutes('/api/exam-sites', { title: '考点和值守', permission: 'readCases' }, {
-    empty: { title: '暂无考点', detail: '新建一次“绿色护考”行动，在它的页面添加考点。' },
+    empty: { title: '暂无考点', detail: '请新建“绿色护考”行动，再在行动页面添加考点。' },
     looks: { staff: { primary: true }, drop: { danger: true } },
   }),
 ] satisfies FeatureRoutes

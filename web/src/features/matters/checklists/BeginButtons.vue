@@ -19,7 +19,7 @@ async function createDraft(revises: boolean) {
 
 <template>
   <template v-if="session.may('dispatchTasks')">
-    <el-button v-if="revisable" type="primary" :disabled="busy" title="新版本启用后代替这一版" @click="createDraft(true)">修订</el-button>
+    <el-button v-if="revisable" type="primary" :disabled="busy" title="新版本启用后取代该版本" @click="createDraft(true)">修订</el-button>
     <el-button :type="copyOf ? 'default' : 'primary'" :disabled="busy" @click="createDraft(false)">{{ copyOf ? '复制为另一份清单' : '新建清单' }}</el-button>
   </template>
 </template>

@@ -22,7 +22,7 @@ useLive('checklists', () => void load.reload())
     <template #default="{ data: { file, content } }">
       <DraftEditor v-if="file.next.some(one => one.act === 'edit')" :id="id" :version="file.version" :content="content" :remarks="file.thing!.remarks"
         :reload="load.reload" />
-      <EmptyState v-else kind="empty" title="这份清单现在不能修改" detail="只有起草人能修改起草中的清单。已经报请的可以取回，已经启用的可以修订。">
+      <EmptyState v-else kind="empty" title="该清单当前无法修改" detail="起草中的清单仅限起草人修改。已报请的清单可取回，已启用的清单可修订。">
         <RouterLink :to="`/checklists/${id}`">查看清单</RouterLink>
       </EmptyState>
     </template>

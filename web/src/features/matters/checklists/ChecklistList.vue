@@ -13,14 +13,14 @@ const shipped = useLoad(() => get('/api/shipped-checklists'))
 
 <template>
   <ListPage name="checklists" path="/api/checklists" search-for="名称、行业" :row-path="row => `/checklists/${row.id}`"
-    :empty="{ title: '暂无本单位的清单', detail: '新建一份，或者打开一份随附清单来修订。启用后，它在本辖区代替同一行业的随附清单。' }">
+    :empty="{ title: '暂无本单位的清单', detail: '可新建清单，或打开内置清单进行修订。启用后将在本辖区取代同行业的内置清单。' }">
     <template #actions>
       <el-button v-if="session.may('dispatchTasks')" @click="$router.push('/checklists/import')">导入清单</el-button>
       <BeginButtons />
     </template>
     <template #above>
-      <section class="shipped" aria-label="随附清单">
-        <p><b>随附清单</b> <span class="hint">示例；没有本单位清单的行业使用它们</span></p>
+      <section class="shipped" aria-label="内置清单">
+        <p><b>内置清单</b> <span class="hint">示例清单，用于本单位尚无清单的行业</span></p>
         <LoadState :load="shipped">
           <template #default="{ data }">
             <ul>

@@ -31,7 +31,7 @@ function sentences(question: FormQuestion) {
         <span class="hint">{{ at + 1 }}</span>
         <div>
           <p><b>{{ plainText(question.question) }}</b><span v-if="question.key" class="must"> 必答</span></p>
-          <p v-if="question.repeat" class="when">每个“{{ plainText(items.find(one => one.id === question.repeat)?.question ?? '') }}”各问一遍</p>
+          <p v-if="question.repeat" class="when">每个“{{ plainText(items.find(one => one.id === question.repeat)?.question ?? '') }}”分别填写</p>
           <p v-if="conditionOf(question)" class="when">{{ describeCondition(conditionOf(question)) }}时才问</p>
           <p v-if="question.how" class="hint">{{ plainText(question.how) }}</p>
           <p class="hint">
@@ -41,7 +41,7 @@ function sentences(question: FormQuestion) {
           <p v-if="question.constraint" class="hint">要求：{{ describeCondition(question.constraint, question) }}</p>
           <p v-if="question.default" class="hint">常用答案：{{ plainText(answerText(question, question.default)) }}</p>
           <p v-if="question.findingWhen" class="when">
-            {{ question.findingWhen.anyOf.length ? `${describeCondition(question.findingWhen, question)}时算发现问题` : '怎样答都不算发现问题' }}
+            {{ question.findingWhen.anyOf.length ? `${describeCondition(question.findingWhen, question)}时判定为发现问题` : '仅作记录，不判定问题' }}
           </p>
           <p v-if="question.article" class="hint">依据：{{ plainText(question.article) }}</p>
         </div>

@@ -55,7 +55,7 @@ function remove(test: FormTest) {
                 <el-option v-for="one in comparisons(findOffered(test.item)!)" :key="keyOf(one)" :value="keyOf(one)"
                   :label="comparisonText(one, findOffered(test.item)!)" />
               </el-select>
-              <AnswerPicker v-if="test.comparison !== 'answered'" v-model="test.value" class="what" :question="findOffered(test.item)!" label="与什么比较" />
+              <AnswerPicker v-if="test.comparison !== 'answered'" v-model="test.value" class="what" :question="findOffered(test.item)!" label="比较对象" />
             </template>
           </template>
           <span v-else class="which">{{ conditionText({ anyOf: [[test]] }, items, own) }}</span>
@@ -65,8 +65,8 @@ function remove(test: FormTest) {
         </div>
       </div>
     </template>
-    <button v-if="offered.length" type="button" class="as-link more" @click="add()">{{ condition?.anyOf.length ? '或者…' : '添加条件' }}</button>
-    <span v-else class="hint">前面暂无可以作条件的题。</span>
+    <button v-if="offered.length" type="button" class="as-link more" @click="add()">{{ condition?.anyOf.length ? '或…' : '添加条件' }}</button>
+    <span v-else class="hint">前面暂无可作为条件的题目。</span>
   </div>
 </template>
 

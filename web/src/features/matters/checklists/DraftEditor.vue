@@ -53,7 +53,7 @@ function restore() {
 }
 
 async function discard() {
-  if (await confirmAction('放弃上次保存以后的全部修改？', '放弃')) restore()
+  if (await confirmAction('放弃上次保存后的全部修改？', '放弃')) restore()
 }
 
 async function saveDraft() {
@@ -89,7 +89,7 @@ async function remove() {
   const [{ items }, removedItem] = [section.value!, question.value!]
   const dependentCount = dependents(draft.value, removedItem.id).length
   if (removedItem.question
-    && !await confirmAction(`删除“${removedItem.question}”？${dependentCount ? `另有 ${dependentCount} 道题的条件看它的答案，删除后须重新设置。` : ''}`, '删除')) return
+    && !await confirmAction(`删除“${removedItem.question}”？${dependentCount ? `另有 ${dependentCount} 道题以本题答案为条件，删除后须重新设置。` : ''}`, '删除')) return
   const at = items.indexOf(removedItem)
   items.splice(at, 1)
   openId.value = (items[at] ?? items.at(-1))?.id
@@ -114,17 +114,17 @@ watch(() => props.version, version => { if (version > baseVersion.value && !isCh
         <el-input :id="control" v-model="draft.version" maxlength="30" placeholder="例如：1.0" />
       </FormField>
       <FormField v-slot="{ id: control }" field="industries" label="适用行业" required>
-        <el-select-v2 :id="control" v-model="draft.industries" :options="industries" multiple filterable placeholder="输入行业名称或者代码" />
+        <el-select-v2 :id="control" v-model="draft.industries" :options="industries" multiple filterable placeholder="输入行业名称或代码" />
       </FormField>
       <div class="acts">
-        <span class="hint" role="status">{{ isChanged ? '有修改没有保存' : '已保存' }}</span>
+        <span class="hint" role="status">{{ isChanged ? '有修改未保存' : '已保存' }}</span>
         <button v-if="isChanged" type="button" class="as-link" @click="discard">放弃修改</button>
         <el-button :disabled="busy" @click="saveOrSubmit(false)">保存草稿</el-button>
-        <el-button type="primary" :disabled="busy" title="由局领导看过并启用；已经开始的检查仍用原来的清单" @click="saveOrSubmit(true)">报请启用</el-button>
+        <el-button type="primary" :disabled="busy" title="由局领导审核后启用；已开始的检查仍使用原清单" @click="saveOrSubmit(true)">报请启用</el-button>
       </div>
     </header>
     <p v-if="version > baseVersion && !busy" class="card told flaws" role="alert">
-      这份草稿在别处保存过。<button type="button" class="as-link" @click="restore">改用那一份</button>，或者
+      该草稿已在其他页面保存。<button type="button" class="as-link" @click="restore">改用已保存的版本</button>，或
       <button type="button" class="as-link" @click="baseVersion = version">保留本页的内容</button>。
     </p>
     <details v-if="flaws.length" class="card told flaws" :open="hasTriedSave">
@@ -161,7 +161,7 @@ watch(() => props.version, version => { if (version > baseVersion.value && !isCh
         <QuestionEdit :model-value="question" :items="form.items" :causes="causes.data.value ?? []" :factors="factors.data.value ?? []"
           @reworded="(was, is) => reworded(draft, question!, was, is)" />
       </section>
-      <p v-else class="card hint">在左边添加问题，或者点一道题来修改。</p>
+      <p v-else class="card hint">请在左侧添加问题，或点击题目进行修改。</p>
       <PhonePreview class="side" :form="form" :open="openId" />
     </div>
   </div>

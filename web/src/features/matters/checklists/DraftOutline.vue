@@ -42,7 +42,7 @@ const addAll = () => Promise.resolve(pasteForm.value.lines.split('\n').filter(li
   <nav class="outline" aria-label="分组和问题">
     <section v-for="(section, at) in draft.sections" :key="at">
       <div class="heading">
-        <el-input v-model="section.title" :aria-label="`第 ${at + 1} 组的名称`" placeholder="分组名称，可以不填" />
+        <el-input v-model="section.title" :aria-label="`第 ${at + 1} 组的名称`" placeholder="分组名称，选填" />
         <el-dropdown trigger="click">
           <el-button :aria-label="`调整第 ${at + 1} 组`">调整</el-button>
           <template #dropdown>
@@ -53,7 +53,7 @@ const addAll = () => Promise.resolve(pasteForm.value.lines.split('\n').filter(li
               <el-dropdown-item v-else @click="addRepeat(section)">逐项填写（如每个排放口一遍）</el-dropdown-item>
               <el-dropdown-item @click="section.items.forEach(one => { one.key = one.answerType !== 'note' })">全部设为必答</el-dropdown-item>
               <el-dropdown-item @click="section.items.forEach(one => { one.key = false })">全部设为选答</el-dropdown-item>
-              <el-dropdown-item divided @click="remove(section)">删除这一组</el-dropdown-item>
+              <el-dropdown-item divided @click="remove(section)">删除该组</el-dropdown-item>
             </el-dropdown-menu>
           </template>
         </el-dropdown>
@@ -70,8 +70,8 @@ const addAll = () => Promise.resolve(pasteForm.value.lines.split('\n').filter(li
       </p>
     </section>
     <el-button @click="draft.sections.push({ title: '', items: [] })">添加分组</el-button>
-    <ActionDialog v-model="pasteForm" v-model:open="isPasteOpen" title="粘贴多题" verb="添加" next="先按是否题添加，题型可以再改。" :save="addAll">
-      <FormField v-slot="{ id }" field="lines" label="问题" hint="每行一题，可以从文档或者表格里复制。">
+    <ActionDialog v-model="pasteForm" v-model:open="isPasteOpen" title="粘贴多题" verb="添加" next="先按是否题添加，题型可稍后修改。" :save="addAll">
+      <FormField v-slot="{ id }" field="lines" label="问题" hint="每行一题，可从文档或表格中复制。">
         <el-input :id="id" v-model="pasteForm.lines" type="textarea" :rows="10" />
       </FormField>
     </ActionDialog>

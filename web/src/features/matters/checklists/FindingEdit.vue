@@ -40,15 +40,15 @@ const sentences = computed(() => ([['yes', '答为是'], ['no', '答为否'], ['
 </script>
 
 <template>
-  <FormField v-if="isJudgeable || question.findingWhen" field="findingWhen" label="何时算发现问题" hint="发现问题的，现场须写明所见。">
+  <FormField v-if="isJudgeable || question.findingWhen" field="findingWhen" label="何时算发现问题" hint="如发现问题，须在现场填写具体情况。">
     <el-radio-group v-if="yesOrNo && findingAnswer" :model-value="findingAnswer" aria-label="何时算发现问题" @update:model-value="setFindingAnswer">
-      <el-radio value="no">答为否</el-radio><el-radio value="yes">答为是</el-radio><el-radio value="never">都不算，只作记录</el-radio>
+      <el-radio value="no">答为否</el-radio><el-radio value="yes">答为是</el-radio><el-radio value="never">不判定，仅作记录</el-radio>
     </el-radio-group>
     <ConditionPicker v-else v-model="question.findingWhen" label="何时算发现问题" :offered="[question]" :items="items" :own="question" />
     <el-checkbox v-if="canBeFinding" v-model="question.evidenceOnNo">发现问题时必须拍照或录像</el-checkbox>
   </FormField>
   <FormField v-if="canBeFinding || question.facts?.length" field="facts" label="发现问题时可选的情况"
-    hint="每种情况写一句确定的事实，要能接在“你（单位）”后面。现场填写的空写成 {位置}。没有合适的，检查人员自己写。">
+    hint="每种情况填写一句确定的事实，须能接在“你（单位）”之后。需现场填写的内容写作 {位置}。如无合适选项，由检查人员自行填写。">
     <div v-for="(fact, at) in question.facts" :key="at" class="fact">
       <el-input v-model="fact.label" :aria-label="`情况 ${at + 1} 的简称`" placeholder="如：露天堆放" maxlength="20" />
       <el-input v-model="fact.sentence" :aria-label="`情况 ${at + 1} 的语句`" type="textarea" autosize placeholder="如：在{位置}露天堆放{物料}。" />
@@ -58,7 +58,7 @@ const sentences = computed(() => ([['yes', '答为是'], ['no', '答为否'], ['
   </FormField>
   <FormField v-if="canBeFinding || question.violationCodes.length" v-slot="{ id }" field="violationCodes" label="可能涉及的案由">
     <el-select :id="id" v-model="question.violationCodes" multiple filterable :filter-method="(text: string) => { searchText = text.trim().toUpperCase() }"
-      placeholder="输入几个字或者俗称查找" @visible-change="searchText = ''">
+      placeholder="输入关键词或俗称查找" @visible-change="searchText = ''">
       <el-option v-for="one in causeOptions" :key="one.code" :value="one.code" :label="`${one.code} ${one.name}`" />
     </el-select>
   </FormField>
@@ -71,17 +71,17 @@ const sentences = computed(() => ([['yes', '答为是'], ['no', '答为否'], ['
   <details v-if="question.answerType !== 'note' || question.says" :open="!!question.says">
     <summary>证据和写入笔录的语句</summary>
     <div class="more in-column gap-above">
-      <FormField field="evidence" label="要取的证据">
-        <el-checkbox-group v-model="question.evidence" aria-label="要取的证据">
+      <FormField field="evidence" label="需收集的证据">
+        <el-checkbox-group v-model="question.evidence" aria-label="需收集的证据">
           <el-checkbox v-for="(word, key) in evidenceWords" :key="key" :value="key">{{ word }}</el-checkbox>
         </el-checkbox-group>
       </FormField>
       <FormField v-for="[key, label] in sentences" :key="key" v-slot="{ id }" :field="key" :label="label"
         :hint="yesOrNo && canBeFinding ? '检查人员点选后才写入笔录。' : undefined">
-        <el-input :id="id" :model-value="says[key] ?? ''" type="textarea" autosize placeholder="只写事实。不填的，笔录照录问题和答案"
+        <el-input :id="id" :model-value="says[key] ?? ''" type="textarea" autosize placeholder="仅填写事实。如不填，笔录照录问题和答案"
           @update:model-value="text => updateSays({ ...says, [key]: text || null })" />
       </FormField>
-      <FormField v-slot="{ id }" field="part" label="写入笔录的哪一部分">
+      <FormField v-slot="{ id }" field="part" label="写入笔录的位置">
         <el-select :id="id" :model-value="says.part" @update:model-value="(part: keyof typeof parts) => updateSays({ part })" :options="optionsOf(parts)" />
       </FormField>
     </div>

@@ -44,7 +44,7 @@ onMounted(() => {
 <template>
   <aside class="preview" aria-label="手机预览">
     <p class="title">
-      <b>手机预览</b><span class="hint">可以试答，不会保存</span>
+      <b>手机预览</b><span class="hint">可试答，不会保存</span>
       <button type="button" class="as-link" @click="answers = []; shownId = undefined">从头试答</button>
     </p>
     <div ref="frame" class="phone" />
@@ -63,13 +63,13 @@ onMounted(() => {
         </QuestionRow>
         <div class="pad">
           <button type="button" class="button filled" @click="finishGroup">
-            {{ openChecks(group).length ? nothingFoundText(group) : groupIndex + 1 < groups.length ? '下一组' : '答完了' }}
+            {{ openChecks(group).length ? nothingFoundText(group) : groupIndex + 1 < groups.length ? '下一组' : '已答完' }}
           </button>
           <button v-if="groupIndex > 0" type="button" class="plain" @click="moveGroup(-1)">上一组</button>
         </div>
       </div>
       <div v-else class="pad">
-        <p class="note">{{ askedItems.length ? '按现在试答的内容，这一题不用答。请先答它前面的题。' : '添加问题后，在这里看手机上的样子。' }}</p>
+        <p class="note">{{ askedItems.length ? '根据当前试答内容，本题无需作答。请先回答前面的题目。' : '添加问题后，可在此预览手机端效果。' }}</p>
         <button v-if="askedItems.length" type="button" class="button" @click="shownId = undefined">到第 1 组</button>
       </div>
     </Teleport>

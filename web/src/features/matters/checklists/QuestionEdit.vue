@@ -43,11 +43,11 @@ function reword(choice: string) {
 </script>
 
 <template>
-  <FormField v-slot="{ id }" field="question" :label="kind === 'repeat' ? '逐项填写的是什么' : kind === 'note' ? '说明的文字' : '问题'" required>
+  <FormField v-slot="{ id }" field="question" :label="kind === 'repeat' ? '逐项填写的对象' : kind === 'note' ? '说明文字' : '问题'" required>
     <el-input :id="id" v-model="question.question" type="textarea" autosize :placeholder="kind === 'repeat' ? '例如：排放口' : '例如：治理设施是否正常运行'" />
   </FormField>
-  <FormField v-slot="{ id }" field="how" label="怎么查">
-    <el-input :id="id" v-model="question.how" type="textarea" autosize placeholder="给检查人员的提示：看哪里，对照什么" />
+  <FormField v-slot="{ id }" field="how" label="检查方法">
+    <el-input :id="id" v-model="question.how" type="textarea" autosize placeholder="给检查人员的提示：检查部位、对照依据" />
   </FormField>
   <div class="row">
     <FormField v-if="kind !== 'repeat'" v-slot="{ id }" field="answerType" label="作答方式" class="grow">
@@ -77,7 +77,7 @@ function reword(choice: string) {
     </FormField>
     <el-checkbox :model-value="range.whole" @update:model-value="whole => updateRange({ whole: whole === true })">只填整数</el-checkbox>
   </div>
-  <FormField field="askedWhen" label="何时才问" :hint="question.askedWhen ? undefined : '没有条件，总是问。'">
+  <FormField field="askedWhen" label="何时才问" :hint="question.askedWhen ? undefined : '无条件，始终显示。'">
     <ConditionPicker v-model="question.askedWhen" label="何时才问" :offered="earlierItems" :items="items" :own="question" />
   </FormField>
   <FindingEdit v-model="question" :items="items" :causes="causes" />
@@ -85,7 +85,7 @@ function reword(choice: string) {
     :open="!!(question.factor || question.constraint || question.constraintMessage || question.default)">
     <summary>常用答案和对答案的要求</summary>
     <div class="more in-column gap-above">
-      <FormField v-if="kind !== 'position'" field="default" label="常用答案" hint="现场点一下才填入，不会替检查人员作答。">
+      <FormField v-if="kind !== 'position'" field="default" label="常用答案" hint="检查人员点选后才会填入，系统不自动作答。">
         <el-select v-if="kind === 'several'" :model-value="chosen(question.default)" multiple aria-label="常用答案" placeholder="请选择"
           @update:model-value="(some: string[]) => { question.default = some.join('\n') }" :options="optionsOf(question.choices.filter(Boolean))" />
         <AnswerPicker v-else :model-value="question.default ?? ''" :question="question" label="常用答案"
@@ -97,7 +97,7 @@ function reword(choice: string) {
       <FormField v-if="question.constraint || question.range" v-slot="{ id }" field="constraintMessage" label="不符合时的提示">
         <el-input :id="id" :model-value="question.constraintMessage ?? ''" @update:model-value="text => { question.constraintMessage = text || undefined }" />
       </FormField>
-      <FormField v-if="kind === 'number' || question.factor" v-slot="{ id }" field="factor" label="对照哪个因子的限值" hint="手机会把读数与排放口的限值和自动监测值比较。">
+      <FormField v-if="kind === 'number' || question.factor" v-slot="{ id }" field="factor" label="对照限值的因子" hint="手机会将读数与排放口的限值和自动监测值比较。">
         <el-select :id="id" :model-value="question.factor ?? undefined" filterable clearable placeholder="不对照" @update:model-value="setFactor">
           <el-option v-for="one in factors" :key="one.code" :value="one.code" :label="`${one.name}（${one.code}）`" />
         </el-select>

@@ -27,7 +27,7 @@ const downloadForm = () => perform(() => download(`/api/shipped-checklists/${id}
         <template #head><BeginButtons :copy-of="id" revisable /><el-button @click="downloadForm">下载表格（XLSForm）</el-button></template>
         <template #section-questions>
           <p v-if="head" class="hint">
-            {{ head.document }}。自 {{ dayText(head.firstDay) }} 起适用于：{{ head.industries || (head.id === 'CK-GEN' ? '没有行业清单的检查对象' : '各行业的企业自查') }}。
+            {{ head.document }}。自 {{ dayText(head.firstDay) }} 起适用于：{{ head.industries || (head.id === 'CK-GEN' ? '尚无行业清单的检查对象' : '各行业的企业自查') }}。
           </p>
           <ChecklistQuestions :content="data" />
         </template>

@@ -49,12 +49,12 @@ const form = computed(() => {
     redirect: { title: '更正接收单位', next: '另出一份移送函，期限重新计算。' },
     amendTransfer: { title: '更正签收和结果', initial: { receivedOn: transfer?.receivedOn, outcome: transfer?.outcome } },
     logLetter: {
-      title: '登记来函', next: '答复期限从签收日起算。', overrides: transfer?.unit ? {} : { reason: null },
+      title: '登记来函', next: '答复期限自签收之日起计算。', overrides: transfer?.unit ? {} : { reason: null },
       initial: { from: transfer?.unit, number: transfer?.letter, receivedOn: transfer?.receivedOn ?? today(), answerBy: transfer?.dueOn },
     },
     answerLetter: { title: '函复移送单位', next: '以您的名义签发复函。', initial: { outcome: findings } },
     dispute: { title: '报请指定管辖', next: '等待指定期间，立案期限照常计算。' },
-    designate: { title: '指定管辖', next: '线索交给被指定的单位。' },
+    designate: { title: '指定管辖', next: '线索移交被指定的单位。' },
   }
   return forms[act.value]
 })

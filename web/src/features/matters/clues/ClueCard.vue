@@ -40,7 +40,7 @@ const load = useLoad(() => get(`/api/clues/${props.id}`))
           <template v-for="task in data.tasks" :key="task.id">
             <RouterLink :to="`/tasks/${task.id}`" @click="emit('leave')">{{ task.number }}</RouterLink>
           </template>
-          <template v-if="!data.tasks.length">还没有</template>
+          <template v-if="!data.tasks.length">暂无</template>
         </dd>
       </dl>
       <h3 class="gap-below">办理记录</h3>

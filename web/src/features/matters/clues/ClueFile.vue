@@ -70,7 +70,7 @@ function onAction(key: string) {
           <OuterDay v-if="data.outerDueAt" :channel="data.outerChannel" :due="data.outerDueAt" :of="{ clueId: data.id }" />
           <SightingOfClue v-if="data.sourceCode === 'routine_inspection' && session.may('readClues')" :clue-id="data.id" />
           <div v-if="data.doubles.length" class="note">
-            可能是同一事项，核实时可以一并办理：
+            可能为同一事项，核实时可一并办理：
             <p v-for="one in data.doubles" :key="one.id">
               <RouterLink :to="`/clues/${one.id}`">{{ one.number }}</RouterLink> {{ clueStates[one.state].word }}：{{ plainText(one.content).slice(0, 80) }}
             </p>
@@ -94,7 +94,7 @@ function onAction(key: string) {
                 :files="data.files" />
             </el-descriptions-item>
             <el-descriptions-item label="优先级" :span="columns">
-              <StateTag v-bind="priorities[data.priority]" /> {{ data.weights.map(one => `${one.why}，${one.points} 分`).join('；') || '没有加分的情形' }}
+              <StateTag v-bind="priorities[data.priority]" /> {{ data.weights.map(one => `${one.why}，${one.points} 分`).join('；') || '无加分情形' }}
             </el-descriptions-item>
             <el-descriptions-item label="环境要素">{{ data.element }}</el-descriptions-item>
             <el-descriptions-item label="督办单">
@@ -121,7 +121,7 @@ function onAction(key: string) {
           </ul>
         </template>
         <template #section-review>
-          <p v-if="data.state === 'registered' && !data.opinion" class="hint">尚未初核。初核后立案或者不立案，须在立案期限内决定。</p>
+          <p v-if="data.state === 'registered' && !data.opinion" class="hint">尚未初核。须在立案期限内完成初核并决定是否立案。</p>
           <el-descriptions v-else :column="1" border size="small">
             <el-descriptions-item v-if="data.opinion" label="处理意见">{{ plainText(data.opinion) }}</el-descriptions-item>
             <el-descriptions-item v-else label="办理情况">{{ clueStates[data.state].word }}</el-descriptions-item>
@@ -146,7 +146,7 @@ function onAction(key: string) {
         </template>
         <template #section-tasks>
           <p v-if="!data.tasks.length" class="hint">
-            {{ data.state === 'inspecting' ? '到达现场以前，任务只对承办人和负责人显示。' : '核实后在这里看到任务。' }}
+            {{ data.state === 'inspecting' ? '到达现场前，任务仅对承办人和负责人显示。' : '核实后在此显示任务。' }}
           </p>
           <ul class="rows">
             <li v-for="task in data.tasks" :key="task.id">
@@ -157,7 +157,7 @@ function onAction(key: string) {
           </ul>
         </template>
         <template #section-records>
-          <p v-if="!data.inspections.length" class="hint">执法人员到达现场后在这里看到笔录。</p>
+          <p v-if="!data.inspections.length" class="hint">执法人员到达现场后在此显示笔录。</p>
           <ul class="rows">
             <li v-for="record in data.inspections" :key="record.id">
               <RouterLink :to="`/inspections/${record.id}`">
@@ -169,7 +169,7 @@ function onAction(key: string) {
           </ul>
         </template>
         <template #section-thread>
-          <p v-if="!data.thread.length" class="hint">没有与它一并办理的线索。</p>
+          <p v-if="!data.thread.length" class="hint">暂无合并办理的线索。</p>
           <ul class="rows">
             <li v-for="one in data.thread" :key="one.id">
               <RouterLink :to="`/clues/${one.id}`">{{ one.number }}</RouterLink> <StateTag v-bind="clueStates[one.state]" /> <span>
@@ -179,7 +179,7 @@ function onAction(key: string) {
           </ul>
         </template>
       </DetailPage>
-      <RequestForm v-model:open="isAssistOpen" path="/api/assist-requests" title="请求协助调查" verb="发出协助调查函" next="证据连同取证经过交回后，由您核对接收。"
+      <RequestForm v-model:open="isAssistOpen" path="/api/assist-requests" title="请求协助调查" verb="发出协助调查函" next="证据及取证经过交回后，由您核对接收。"
         :initial="{ dueOn: today(15) }" :extra-body="{ clueId: id }" @done="made => router.push(`/assist-requests/${(made as { id: string }).id}`)" />
       <ClueActs v-model="openAct" :clue="data" @done="load.reload()" />
     </template>

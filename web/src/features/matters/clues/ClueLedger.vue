@@ -23,7 +23,7 @@ const parts = [['found', '查实'], ['none', '查无'], ['open', '在查'], ['as
     <header class="in-row-wide"><PageTitle /><DayRange v-model:from="from" v-model:to="to" /></header>
     <LoadState :load="load">
       <template #default="{ data }">
-        <p v-if="!data.length" class="hint">这段时间没有登记线索。在<RouterLink to="/clues">线索核查</RouterLink>登记并核查以后，这里按来源统计查实了多少。</p>
+        <p v-if="!data.length" class="hint">该时段未登记线索。在<RouterLink to="/clues">线索核查</RouterLink>登记并核查后，在此按来源统计查实数量。</p>
         <template v-else>
           <p class="legend"><span v-for="[key, word] in parts" :key="key"><i :class="key" />{{ word }}</span></p>
           <table class="ruled">
@@ -36,7 +36,7 @@ const parts = [['found', '查实'], ['none', '查无'], ['open', '在查'], ['as
               <td>{{ row.clues }}</td>
               <td>{{ row.found + row.none ? `${Math.round(row.found / (row.found + row.none) * 100)}%` : '未知' }}</td>
               <td>{{ row.visits }} 次</td>
-              <td>{{ row.found ? `${(row.visits / row.found).toFixed(1)} 次` : row.visits ? '没有查实' : '没有去' }}</td>
+              <td>{{ row.found ? `${(row.visits / row.found).toFixed(1)} 次` : row.visits ? '未查实' : '未到场' }}</td>
             </tr></tbody>
           </table>
         </template>

@@ -17,7 +17,7 @@ const matterOf = ({ content, target }: RowOf<'/api/clues'>) => (content.startsWi
     :row-path="row => `/clues/${row.id}`" :row-title="row => row.number"
     :shows="['target', 'state', 'priority', 'content', 'filingDue', 'source', 'registeredAt', 'elementName', 'number']"
     :looks="{ target: { includes: ['county'] }, content: { text: matterOf }, source: { text: row => row.outer ?? row.source, includes: ['outer'] } }"
-    :empty="{ title: '暂无线索', detail: '督办核实为超标、逾期未反馈时，系统会自动登记线索；其他来源的线索可点“登记线索”。' }">
+    :empty="{ title: '暂无线索', detail: '督办核实为超标、逾期未反馈时，系统会自动登记线索；其他来源的线索可点击“登记线索”。' }">
     <template #filters="{ filter }">
       <el-select v-model="filter.source" clearable placeholder="全部来源" aria-label="来源"
         :options="sources.data.value?.sources ?? []" :props="{ value: 'code', label: 'name' }" />

@@ -32,7 +32,7 @@ const fields = computed(() => {
     path,
     order: ['sourceCode', 'sourceSubcode', 'foundAt', 'label'],
     adds: [ownField('label', '按标签登记', 'choice', {
-      required: false, example: '不按标签', hint: '专项行动用：带这个标签的在产企业每家登记一条，再逐条核实、派发任务。只登记一家的不选。',
+      required: false, example: '不按标签', hint: '用于专项行动：为带该标签的每家在产企业各登记一条线索，再逐条核实、派发任务。仅登记一家企业时无需选择。',
       choices: Object.fromEntries(labels.value?.map(one => [one.name, `${one.name}（${one.sources} 家）`]) ?? []),
       when: () => Boolean(labels.value?.length) && !enterpriseId,
     })],
@@ -43,7 +43,7 @@ const fields = computed(() => {
       outletId: outlets.data.value?.length ? { choices: Object.fromEntries(outlets.data.value.map(one => [one.id, `${one.code} ${one.name}`])) } : null,
       target: forUnknownTarget,
       division: forUnknownTarget,
-      place: { ...forOneTarget, required: !enterpriseId, hint: enterpriseId ? '不填则取企业地址和排放口。' : '' },
+      place: { ...forOneTarget, required: !enterpriseId, hint: enterpriseId ? '如不填，默认使用企业地址和排放口。' : '' },
       element: { choices: choicesFrom(options.value?.elements) },
       fileIds: forOneTarget,
     },

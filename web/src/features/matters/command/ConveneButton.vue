@@ -12,7 +12,7 @@ const initial = () => ({ topic: props.topic?.slice(0, 100), heldAt: isoText(Date
 </script>
 
 <template>
-  <RequestButton path="/api/joint-sessions" word="发起会商" verb="开始记录" permission="triageClues" :size="size" next="您是主持人；接着记录发言和议定事项。"
+  <RequestButton path="/api/joint-sessions" word="发起会商" verb="开始记录" permission="triageClues" :size="size" next="您是主持人，请继续记录发言和议定事项。"
     :initial="initial" :overrides="{ people: attendees, enterpriseId: about ? null : {} }" :order="['topic', 'enterpriseId']" :extra-body="about"
     opens="/joint-sessions"
     @open="reload" />

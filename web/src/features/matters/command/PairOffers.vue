@@ -36,13 +36,13 @@ async function send(pair: Pair) {
     <div v-for="(pair, at) in offers.data.value?.slice(0, 2)" :key="pair.lead.personId" class="pair">
       <span>
         <b>{{ plainText(`${pair.lead.name}、${pair.second.name}`) }}</b>
-        <small>{{ confirmingId === pair.lead.personId ? '今天去，签发检查审批表' : `${pair.unit}，${pair.free} 人可派` }}</small>
+        <small>{{ confirmingId === pair.lead.personId ? '今日检查，签发检查审批表' : `${pair.unit}，${pair.free} 人可派` }}</small>
       </span>
       <button type="button" :class="{ filled: confirmingId ? confirmingId === pair.lead.personId : at === 0 }" :disabled="busy" @click="send(pair)">
-        {{ confirmingId === pair.lead.personId ? '确认派出' : '派给他们' }}
+        {{ confirmingId === pair.lead.personId ? '确认派出' : '派给以上人员' }}
       </button>
     </div>
-    <p v-if="offers.data.value?.length === 0" class="muted">今天没有两名可派又符合条件的执法人员，请在任务里改期或另选。</p>
+    <p v-if="offers.data.value?.length === 0" class="muted">今日可派且符合条件的执法人员不足两名，请在任务中改期或另选人员。</p>
   </div>
 </template>
 

@@ -34,7 +34,7 @@ const outlets = computed(() => latest.data.value?.items.map(row => ({
 <template>
   <div class="place">
     <p v-if="load.problem.value ?? latest.problem.value" role="alert">{{ (load.problem.value ?? latest.problem.value)?.title }}</p>
-    <p v-if="outlets?.length === 0" class="hint">没有联网的排放口。</p>
+    <p v-if="outlets?.length === 0" class="hint">暂无联网的排放口。</p>
     <div v-for="{ row, value, column } in outlets" :key="row.id" class="outlet">
       <p><b>{{ plainText(row.name) }}</b> <StateTag v-bind="words.LatestState[row.state]" /> <span class="hint">{{ whenText(row.at) }}</span></p>
       <p v-if="value?.value != null && column" class="value">

@@ -31,7 +31,7 @@ const buildForm = (it: Session, act: string) =>
     : undefined)
 
 async function removeLine(line: { id: string, text: string }) {
-  if (!await confirmAction(`删去“${plainText(line.text.slice(0, 40))}”？原话记入办理记录。`, '删去')) return
+  if (!await confirmAction(`删除“${plainText(line.text.slice(0, 40))}”？原内容记入办理记录。`, '删去')) return
   await perform(async () => call('POST', `/api/joint-sessions/${id}/strike`, { version: (await get(`/api/joint-sessions/${id}`)).version, lineId: line.id }))
   await page.value?.reload()
 }
@@ -52,7 +52,7 @@ async function removeLine(line: { id: string, text: string }) {
           {{ progress.data.value.length }} 项，已完成 {{ progress.data.value.filter(one => one.state === 'done').length }} 项
         </small>
       </h3>
-      <p v-if="!thing.motions.length" class="hint">{{ thing.state === 'open' ? '每项写明负责人和期限，形成记录时交到他的待办。' : '没有议定事项。' }}</p>
+      <p v-if="!thing.motions.length" class="hint">{{ thing.state === 'open' ? '每项须填写负责人和期限，形成记录后列入负责人的待办。' : '暂无议定事项。' }}</p>
       <ol class="unmarked">
         <li v-for="(one, at) in decisionsOf(thing)" :key="one.id" class="decision" :class="one.now?.state">
           <b class="ordinal">{{ at + 1 }}</b>

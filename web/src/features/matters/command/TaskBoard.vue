@@ -27,7 +27,7 @@ function onSendTried(sent: boolean) {
     <div class="card waiting" role="group" aria-label="待派任务">
       <h2>待派任务 <small v-if="load.data.value" class="hint">{{ load.data.value.count }} 项</small></h2>
       <p v-if="load.problem.value" role="alert">{{ load.problem.value.title }}</p>
-      <p v-if="load.data.value?.count === 0" class="hint">没有等着派人的任务。</p>
+      <p v-if="load.data.value?.count === 0" class="hint">暂无待派发的任务。</p>
       <section v-for="one in load.data.value?.tasks" :key="one.id" :class="{ chosen: one.id === chosenId }">
         <button class="plain-button" type="button" :aria-expanded="one.id === chosenId" @click="chosenId = one.id === chosenId ? '' : one.id">
           <b>{{ plainText(one.target) }}</b>
@@ -43,12 +43,12 @@ function onSendTried(sent: boolean) {
           <RouterLink :to="`/tasks/${one.id}`">{{ one.number }} ›</RouterLink>
         </div>
       </section>
-      <p v-if="load.data.value && load.data.value.count > load.data.value.tasks.length"><RouterLink to="/tasks?state=triaged">其余的在任务列表里 ›</RouterLink></p>
+      <p v-if="load.data.value && load.data.value.count > load.data.value.tasks.length"><RouterLink to="/tasks?state=triaged">其余任务见任务列表 ›</RouterLink></p>
     </div>
     <div v-if="load.data.value" class="card free" role="group" aria-label="可派人员" tabindex="0">
       <h2>可派人员 <small class="hint">{{ load.data.value.units.reduce((all, unit) => all + unit.free.length, 0) }} 人今天可派</small></h2>
       <p v-for="unit in load.data.value.units" :key="unit.id"><b>{{ unit.name }}</b> <span class="hint">{{ plainText(unit.free.join('、')) }}</span></p>
-      <p v-if="!load.data.value.units.length" class="hint">持证在岗的执法人员今天都有任务。</p>
+      <p v-if="!load.data.value.units.length" class="hint">持证在岗的执法人员今日均有任务。</p>
     </div>
   </aside>
 </template>

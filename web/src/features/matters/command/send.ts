@@ -12,7 +12,7 @@ async function createTask({ clueId, since, enterpriseId, outletId, element, fact
     target: null, division: null, place: null, element: element ?? 'other', content: facts!, fileIds: null,
   })).id
   const { version } = await get(`/api/clues/${id}`)
-  return (await call('POST', `/api/clues/${id}/verify`, { version, opinion: '警情没有处置，派人现场核查。', joinTaskId: null })).taskId
+  return (await call('POST', `/api/clues/${id}/verify`, { version, opinion: '报警未处置，派人现场核查。', joinTaskId: null })).taskId
 }
 
 /** Performs the ordinary actions that are still due, each with its own checks and papers: clue, verification, triage, dispatch for today. If an action is
@@ -27,6 +27,6 @@ export async function sendPair(errand: Errand, pair: Pair) {
     version = (await get(`/api/tasks/${id}`)).version
   }
   const crew = { version, lead: pair.lead.personId, second: pair.second.personId, visitOn: null }
-  if (task.state === 'dispatched') await call('POST', `/api/tasks/${id}/reassign`, { ...crew, reason: '原承办人逾期没有接受。' })
+  if (task.state === 'dispatched') await call('POST', `/api/tasks/${id}/reassign`, { ...crew, reason: '原承办人逾期未接受。' })
   else await call('POST', `/api/tasks/${id}/dispatch`, { ...crew, instruction: null })
 }

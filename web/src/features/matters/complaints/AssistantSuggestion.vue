@@ -38,18 +38,18 @@ async function requestSuggestion() {
     <div class="line">
       <el-button size="small" :disabled="assistant.busy.value" @click="requestSuggestion">请智能助手建议</el-button>
       <slot />
-      <span v-if="suggestion" class="hint">由模型生成，可能有错，请对照来件核对。</span>
+      <span v-if="suggestion" class="hint">由模型生成，可能有误，请对照来件核对。</span>
       <AssistantProgress :asking="assistant" />
     </div>
     <template v-if="suggestion">
       <p v-for="{ field, label, choice } in rows" :key="field" class="line">
         <span class="hint">{{ label }}</span>
-        <span v-if="!choice" class="hint">没有建议</span>
+        <span v-if="!choice" class="hint">暂无建议</span>
         <template v-else-if="!choice.value"><s>{{ plainText(choice.word) }}</s><StateTag word="不在可选范围内，不能采用" tone="bad" /></template>
         <template v-else>
           <span>{{ plainText(choice.word) }}{{ choice.note ? `（${choice.note}）` : '' }}</span>
           <StateTag v-if="chosen[field] === choice.value" word="与所填一致" tone="good" />
-          <span v-else-if="typeof of === 'string' && field !== 'source'" class="hint">与登记的不同；要改的，用页面上方的“更正”</span>
+          <span v-else-if="typeof of === 'string' && field !== 'source'" class="hint">与登记内容不一致；如需修改，请点击页面上方的“更正”</span>
           <button v-else type="button" class="as-link" :aria-label="`采用建议的${label}`" @click="$emit('take', field, choice.value, choice.word)">采用</button>
         </template>
       </p>

@@ -42,28 +42,28 @@ const similarComplaints = computed(() => props.beside.like.filter(other => !prop
 const isSealed = computed(() => props.one.named || props.beside.sealed)
 const isAssistantOn = useAssistantOn()
 async function noteSecrecy() {
-  if (!await confirmAction(`举报人要求保密或者奖励的，记下后${props.one.number}不再发给智能助手，不能撤销。`, '记下')) return
-  await perform(() => call('POST', `/api/complaints/${props.one.id}/secrecy`), '已记下，这件举报不再发给智能助手')
+  if (!await confirmAction(`如举报人要求保密或奖励，登记后${props.one.number}不再发送给智能助手，且无法撤销。`, '记下')) return
+  await perform(() => call('POST', `/api/complaints/${props.one.id}/secrecy`), '已登记，该举报不再发送给智能助手')
 }
 </script>
 
 <template>
   <StepCard :number="1" title="来件" stands="done" :note="`${(one.importedOn ? dateText : shortText)(one.receivedAt)} ${channelWord(one)}`">
     <p class="said words">{{ plainText(one.text) }}</p>
-    <p v-if="`${one.text}${one.place}`.includes('***')" class="hint">*** 是隐去的举报人姓名、号码或者住址。</p>
+    <p v-if="`${one.text}${one.place}`.includes('***')" class="hint">*** 是隐去的举报人姓名、号码或住址。</p>
     <dl class="facts">
       <dt>事发地点</dt><dd>{{ plainText(place) }}</dd>
       <dt>问题类别</dt><dd>{{ kind }}</dd>
       <template v-if="one.lasting !== 'unsaid'"><dt>持续情况</dt><dd>{{ words.Lasting[one.lasting].word }}</dd></template>
       <template v-if="codesGiven.has(one.id)">
-        <dt>查询码</dt><dd><b class="code">{{ codesGiven.get(one.id) }}</b> <span class="hint">只显示这一次。举报人凭它在公开网站查进度</span></dd>
+        <dt>查询码</dt><dd><b class="code">{{ codesGiven.get(one.id) }}</b> <span class="hint">查询码仅显示一次，举报人可凭此码在公开网站查询进度</span></dd>
       </template>
       <template v-if="isSealed || !one.importedOn">
-        <dt>举报人</dt><dd>{{ isSealed ? '已封存，查看须填用途并留记录' : '本系统没有登记姓名和电话；转来的工单请到来源平台查看' }}</dd>
+        <dt>举报人</dt><dd>{{ isSealed ? '已封存，查看须填写用途，系统将予以记录' : '本系统未登记姓名和电话；转办工单请到来源平台查看' }}</dd>
       </template>
     </dl>
     <LookAtInformant v-if="session.may('triageClues') && isSealed" :id="one.id" of="complaints" :files="beside.files" class="look" />
-    <p v-if="isAssistantOn && session.may('registerComplaints')"><button type="button" class="as-link" @click="noteSecrecy">记下保密要求</button></p>
+    <p v-if="isAssistantOn && session.may('registerComplaints')"><button type="button" class="as-link" @click="noteSecrecy">登记保密要求</button></p>
     <template v-if="beside.files.length">
       <h3>照片和录像</h3>
       <div class="files in-row">
@@ -77,7 +77,7 @@ async function noteSecrecy() {
     <RegionMap v-if="pin" v-model:look="mapView" class="map" :region="one.division.slice(0, 6)" label="反映的位置和周围 300 米" :marks="marks"
       :reach="[borderOf({ middle: pin, km: 0.3 })]" :base="bases.data.value?.[0]" />
     <div>
-      <h3>这里以前的投诉 <small class="hint">本件之前的半年内{{ progress.earlier.length ? ` ${progress.earlier.length} 件` : '没有' }}</small></h3>
+      <h3>该地点的历史投诉 <small class="hint">本件之前半年内{{ progress.earlier.length ? ` ${progress.earlier.length} 件` : '没有' }}</small></h3>
       <ul class="rows">
         <li v-for="other in progress.earlier" :key="other.id">
           <span>{{ dayText(other.receivedAt) }}</span>

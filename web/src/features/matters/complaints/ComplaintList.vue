@@ -21,7 +21,7 @@ const forms = {
   async accept() {
     const joinable = (await getAll('/api/complaints', { state: 'accepted' })).filter(one => one.clueId)
     const choices = Object.fromEntries(joinable.map(one => [one.number, plainText(`${one.number} ${one.enterpriseName ?? one.place}：${one.gist}`)]))
-    return overrideFields(fieldsOf('/api/complaints/{}/accept') ?? [], { joinNumber: { kind: 'choice', choices, hint: '已有人反映同一件事的，选那一件，一起办理' } })
+    return overrideFields(fieldsOf('/api/complaints/{}/accept') ?? [], { joinNumber: { kind: 'choice', choices, hint: '如已有同一事项的举报，请选择该举报合并办理' } })
   },
 }
 const isRegisterOpen = ref(false)
@@ -37,7 +37,7 @@ const yearLink = (query: Record<string, string> = {}) => ({ path: '/complaints',
       text: { label: '反映的问题', minWidth: 260, text: row => row.gist + (row.importedOn ? '（历史导入）' : '') }, dueAt: { label: '期限' },
       place: { unprinted: true }, receivedAt: { kind: 'date' },
     }"
-    :empty="{ title: '暂无举报', detail: '群众在公开网站上投诉的、12369和12345转来的，都在这里办理。' }">
+    :empty="{ title: '暂无举报', detail: '在此办理群众通过公开网站提交以及12369、12345转办的投诉。' }">
     <template #actions>
       <el-button v-if="session.may('registerComplaints')" @click="$router.push('/complaints/import')">导入工单</el-button>
       <el-button v-if="session.may('registerComplaints')" type="primary" @click="isRegisterOpen = true">登记举报</el-button>

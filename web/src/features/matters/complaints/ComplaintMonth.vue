@@ -62,7 +62,7 @@ const monthName = (day: string) => `${day.slice(0, 4)}年${Number(day.slice(5, 7
               </p>
             </div>
             <p class="hint">
-              按收到的日期归入，办理情况截至现在。已办结含不予受理和转其他部门；逾期含逾期办结的；撤回的不计；导入时没有期限的，不计入按期办结和逾期。{{ data.incomplete }}
+              按收到日期统计，办理情况截至目前。已办结含不予受理和转其他部门；逾期含逾期办结件；不含撤回件；导入时无期限的举报不计入按期办结和逾期。{{ data.incomplete }}
             </p>
           </section>
           <section class="card">
@@ -98,7 +98,7 @@ const monthName = (day: string) => `${day.slice(0, 4)}年${Number(day.slice(5, 7
             </tbody>
           </table>
         </section>
-        <p v-else-if="!data.unknown" class="card hint">{{ data.incomplete ? '有数据的时间内' : '这段时间' }}没有收到举报。</p>
+        <p v-else-if="!data.unknown" class="card hint">{{ data.incomplete ? '有数据的时间内' : '这段时间' }}未收到举报。</p>
       </template>
     </LoadState>
   </div>

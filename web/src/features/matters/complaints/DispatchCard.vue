@@ -72,7 +72,7 @@ const joinable = computed(() => {
 const sendsCrew = computed(() => props.dispatches && !model.joins)
 const verb = computed(() => (model.joins ? '受理并入' : !isNew ? '派发' : sendsCrew.value ? '受理并派发' : '受理'))
 const crewFault = computed(() => (!sendsCrew.value || model.crew.length === 2 || !proposal.value ? ''
-  : proposal.value.officers.length < 2 ? '这一天能派的持证人员不足两名，请改到场日期。' : '请选两名执法人员。'))
+  : proposal.value.officers.length < 2 ? '当日可派的持证人员不足两名，请调整到场日期。' : '请选择两名执法人员。'))
 async function send() {
   const path = `/api/complaints/${props.one.id}` as const
   const acceptBody = { version: props.version, matter: model.matter, enterpriseId: model.firm, place: model.firm ? null : model.place }
@@ -95,13 +95,13 @@ const faults = computed(() => problem.value && [...new Set([problem.value.title,
 </script>
 
 <template>
-  <StepCard :number="2" :title="isNew ? '受理并派发' : '派发'" stands="due" note="已按来件填好，核对即可">
+  <StepCard :number="2" :title="isNew ? '受理并派发' : '派发'" stands="due" note="已根据来件自动填写，请核对">
     <p v-if="returned" class="fault">执法人员退回：{{ plainText(returned) }}</p>
     <template v-if="proposal">
       <template v-if="isNew">
         <FormField v-slot="{ id }" field="enterpriseId" label="被反映方" class="noted">
           <button v-if="proposal.suspects.length" type="button" class="as-link note" @click="isPickingFirm = !isPickingFirm; chooseFirm(null)">
-            {{ isPickingFirm ? '查看建议的企业' : '另选，或到现场再定' }}
+            {{ isPickingFirm ? '查看建议的企业' : '另选企业，或到现场后确定' }}
           </button>
           <FirmPicker v-if="isPickingFirm" :id="id" :model-value="model.firm" @update:model-value="chooseFirm" />
           <div v-else :id="id" role="radiogroup" aria-label="被反映方" class="suspects in-column-close">
@@ -115,22 +115,22 @@ const faults = computed(() => problem.value && [...new Set([problem.value.title,
         <AssistantSuggestion v-if="isAssistantOn" :of="one.id" :chosen="{ kind: one.kind, county: one.division.slice(0, 6), source: model.firm }"
           @take="(_, firm) => chooseFirm(firm)" />
         <FormField v-if="!model.firm && !model.joins" v-slot="{ id }" field="place" label="检查地点" class="noted">
-          <span class="note">没选企业时填；不写举报人的住处</span><el-input :id="id" v-model="model.place" :maxlength="maxLengthOf('/api/complaints/{}/accept', 'place')" />
+          <span class="note">未选企业时填写，请勿填写举报人住址</span><el-input :id="id" v-model="model.place" :maxlength="maxLengthOf('/api/complaints/{}/accept', 'place')" />
         </FormField>
         <el-checkbox v-for="other in joinable" :key="other.number" :model-value="model.joins === other.number" class="joins"
           @update:model-value="on => { model.joins = on ? other.number : null }">
-          {{ other.state === 'replied' ? `并入已答复的${other.number}，按那次检查答复` : `并入正在办理的${other.number}，一次检查，一并答复` }}
+          {{ other.state === 'replied' ? `并入已答复的${other.number}，根据该次检查结果答复` : `并入正在办理的${other.number}，一次检查，一并答复` }}
           <small>{{ plainText(other.gist) }}</small>
         </el-checkbox>
         <FormField v-slot="{ id }" field="matter" label="核查事项" class="noted">
-          <span class="note">写进任务和审批表，不要能认出举报人</span>
+          <span class="note">将写入任务和审批表，请勿包含可识别举报人的信息</span>
           <el-input :id="id" v-model="model.matter" type="textarea" :autosize="{ minRows: 1, maxRows: 4 }"
             :maxlength="maxLengthOf('/api/complaints/{}/accept', 'matter')" />
         </FormField>
       </template>
       <template v-if="sendsCrew">
         <FormField v-slot="{ id }" field="crew" label="执法人员" class="noted">
-          <span class="note">执法证有效，无须回避；前一位主办</span>
+          <span class="note">执法证有效，无须回避；第一位为主办人</span>
           <el-select :id="id" v-model="model.crew" multiple :multiple-limit="2" placeholder="请选两人" @change="userEdited.crew = true">
             <el-option v-for="officer in proposal.officers" :key="officer.personId" :value="officer.personId" :label="officer.name">
               {{ officer.name }} <span class="hint">{{ officer.unit }}，{{ officer.busy ? `当天已有 ${officer.busy} 项` : '当天有空' }}</span>
@@ -153,14 +153,14 @@ const faults = computed(() => problem.value && [...new Set([problem.value.title,
             :options="proposal.matters" :props="{ value: 'code', label: 'name' }" />
         </FormField>
         <FormField v-slot="{ id }" field="instruction" label="检查要求">
-          <el-input :id="id" v-model="model.instruction" maxlength="2000" placeholder="可以不填" />
+          <el-input :id="id" v-model="model.instruction" maxlength="2000" placeholder="选填" />
         </FormField>
       </template>
     </template>
     <template #foot>
       <p v-if="faults || crewFault" class="fault" role="alert">{{ faults?.join(' ') ?? crewFault }}</p>
       <p v-else class="hint">
-        {{ model.joins ? '不另派人，期限按最近的一件算' : !isNew ? '同时出具检查审批表和通知书' : sendsCrew ? '一次完成：受理、登记线索、派发任务、拟好回告' : '受理后由执法负责人派人' }}
+        {{ model.joins ? '不另行派人，期限以最早到期的一件为准' : !isNew ? '同时出具检查审批表和通知书' : sendsCrew ? '一次完成：受理、登记线索、派发任务、拟定回告' : '受理后由执法负责人派发' }}
       </p>
       <div class="buttons">
         <el-button type="primary" :loading="busy" :disabled="!proposal || crewFault !== ''" @click="send">{{ verb }}</el-button>

@@ -32,7 +32,7 @@ const note = computed(() => {
         <li v-for="(finding, at) in inspection.findings" :key="at" :class="inspection.found ? 'bad' : 'good'">{{ plainText(finding) }}</li>
         <li v-for="(fault, at) in furtherFaults" :key="`f${at}`" class="bad">{{ plainText(fault) }}</li>
         <li v-if="inspection.faults.length && inspection.asked > inspection.faults.length"
-          class="good">其余 {{ inspection.asked - inspection.faults.length }} 项没有记下问题</li>
+          class="good">其余 {{ inspection.asked - inspection.faults.length }} 项未记录问题</li>
       </ul>
       <div v-if="inspection.photos.length" class="photos">
         <a v-for="photo in inspection.photos" :key="photo.fileId" :href="`/api/files/${photo.fileId}`" target="_blank" rel="noopener">
@@ -42,9 +42,9 @@ const note = computed(() => {
     </template>
     <template v-else>
       <p v-if="progress.task?.returnReason" class="fault">{{ words.TaskState[progress.task.state].word }}：{{ plainText(progress.task.returnReason) }}</p>
-      <p class="hint">执法人员封存笔录后（采了样的，在监测结果出来后），结论、问题和照片显示在这里。</p>
+      <p class="hint">执法人员封存笔录后（如已采样，则在取得监测结果后），结论、问题和照片在此显示。</p>
       <div v-if="priorVisit" class="last">
-        <h3>上次查到的 <RouterLink
+        <h3>上次发现的问题 <RouterLink
           :to="`/tasks/${priorVisit.taskId}`">{{ [dayText(priorVisit.at), priorVisit.crew.join('、')].filter(Boolean).join(' · ') }}</RouterLink></h3>
         <ul class="found"><li :class="priorVisit.found ? 'bad' : 'good'">{{ plainText(priorVisit.findings) || (priorVisit.found ? '发现问题' : '未发现问题') }}</li></ul>
       </div>

@@ -18,7 +18,7 @@ async function lookUp() {
   try { [complaint.value, fault.value] = [await get(`/api/public/complaints/${encodeURIComponent(code.value.trim())}`), ''] }
   catch (thrown) {
     complaint.value = undefined
-    fault.value = thrown instanceof Problem && thrown.status === 404 ? '没有这个查询码，请核对后再查。' : '没有查到，请稍后再试。'
+    fault.value = thrown instanceof Problem && thrown.status === 404 ? '查询码不存在，请核对后重试。' : '查询失败，请稍后再试。'
   }
 }
 void lookUp()
@@ -28,10 +28,10 @@ const steps = computed(() => {
   const ended = it.state === 'declined' || it.state === 'forwarded'
   return [
     { word: '收到', at: dayText(it.receivedAt), done: true },
-    ended ? { word: it.state === 'declined' ? '没有受理' : `已转${plainText(it.forwardedTo ?? '')}`, at: it.repliedAt ? dayText(it.repliedAt) : '', done: true }
+    ended ? { word: it.state === 'declined' ? '未受理' : `已转${plainText(it.forwardedTo ?? '')}`, at: it.repliedAt ? dayText(it.repliedAt) : '', done: true }
       : { word: it.acceptedAt ? '已受理' : '待受理', at: it.acceptedAt ? dayText(it.acceptedAt) : `${dayText(it.acceptBy)}前告诉您`, done: it.acceptedAt !== null },
     ...ended ? [] : [
-      ...it.repliedAt && !it.seen ? [] : [{ word: it.seen ? '已到现场查过' : '去现场查', at: '', done: it.seen }],
+      ...it.repliedAt && !it.seen ? [] : [{ word: it.seen ? '已现场核查' : '现场核查', at: '', done: it.seen }],
       { word: it.repliedAt ? '已答复' : '答复', at: it.repliedAt ? dayText(it.repliedAt) : it.closeBy ? `${dayText(it.closeBy)}前` : '', done
         : it.repliedAt !== null },
     ],
@@ -67,7 +67,7 @@ async function uploadFiles(event: Event) {
     <h2>{{ words.Nuisance[complaint.kind].word }}，{{ plainText(complaint.place) }}</h2>
     <p class="hint">{{ complaint.number }}，{{ complaint.desk }}</p>
     <ol><li v-for="step in steps" :key="step.word" :class="{ done: step.done }"><b>{{ step.word }}</b> <span>{{ step.at }}</span></li></ol>
-    <p v-if="complaint.extendedFor" class="hint">办理期限已经延长，原因：{{ plainText(complaint.extendedFor) }}</p>
+    <p v-if="complaint.extendedFor" class="hint">办理期限已延长，原因：{{ plainText(complaint.extendedFor) }}</p>
     <section v-if="complaint.reply"><h3>答复</h3><p class="said written">{{ plainText(complaint.reply) }}</p></section>
     <p v-if="complaint.filesRemovedAt" class="hint">保留期满，您上传的照片和录像已于 {{ dayText(complaint.filesRemovedAt) }}删除。</p>
     <section v-if="complaint.state === 'received' || complaint.state === 'accepted'">
@@ -76,19 +76,21 @@ async function uploadFiles(event: Event) {
       <p v-if="uploadFault" role="alert" class="fault">{{ plainText(uploadFault) }}</p>
     </section>
     <AppealList :appeals="complaint.appeals" />
-    <p v-if="complaint.reviewBy" class="hint">不满意的，可以在 {{ dayText(complaint.reviewBy) }}前请求上一级机关{{ complaint.appeals.length ? '复核' : '复查' }}。</p>
+    <p v-if="complaint.reviewBy" class="hint">如不满意，可在 {{ dayText(complaint.reviewBy) }}前请求上一级机关{{ complaint.appeals.length ? '复核' : '复查' }}。</p>
     <section v-if="complaint.state === 'replied'">
       <p v-if="complaint.satisfaction">您的评价：{{ words.Satisfaction[complaint.satisfaction].word }}</p>
       <template v-else>
-        <p class="rate">满意吗？<button v-for="[key, { word }] in ratingOptions" :key="key" type="button" @click="rate(key)">{{ word }}</button></p>
-        <input v-model="remark" aria-label="说明" maxlength="500" placeholder="不满意的，可以先写明原因">
+        <p class="rate">您对办理结果是否满意？<button v-for="[key, { word }] in ratingOptions" :key="key" type="button" @click="rate(key)">{{ word }}</button></p>
+        <input v-model="remark" aria-label="说明" maxlength="500" placeholder="如不满意，可先填写原因">
         <p v-if="ratingFault" role="alert" class="fault">{{ ratingFault }}</p>
       </template>
     </section>
     <section v-if="complaint.reward" class="reward">
       <h3>举报奖励 {{ complaint.reward.amount }} 元</h3>
-      <p v-if="complaint.reward.payCode">领取码 <b>{{ complaint.reward.payCode }}</b>，{{ dayText(complaint.reward.claimBy) }}前带到{{ complaint.desk }}领取，不用说姓名。</p>
-      <p v-else>已经领取。</p>
+      <p v-if="complaint.reward.payCode">
+        领取码 <b>{{ complaint.reward.payCode }}</b>，请于{{ dayText(complaint.reward.claimBy) }}前凭此码到{{ complaint.desk }}领取，无需提供姓名。
+      </p>
+      <p v-else>已领取。</p>
     </section>
   </article>
 </template>

@@ -42,20 +42,20 @@ const fault = ref('')
 const progressText = ref('')
 /** The code of the complaint that was just sent. The address says so, and a reload shows the code again. */
 const sentCode = computed(() => (route.query.step === 'sent' ? sentCodes.value[0] : undefined))
-const marks = computed(() => (pin.value ? [{ id: 'pin', label: '这里', lon: pin.value[0], lat: pin.value[1], tone: 'bad' as const }] : []))
+const marks = computed(() => (pin.value ? [{ id: 'pin', label: '此处', lon: pin.value[0], lat: pin.value[1], tone: 'bad' as const }] : []))
 const summary = computed(() => [
   words.Nuisance[model.value.kind].word, words.Lasting[model.value.lasting].word, plainText(model.value.place), ...files.value.length
     ? [`${files.value.length} 个文件`] : [],
 ].join('，'))
-const errorText = (thrown: unknown) => (thrown instanceof Problem ? thrown.title : '没有连上，请检查网络后再试。')
+const errorText = (thrown: unknown) => (thrown instanceof Problem ? thrown.title : '连接失败，请检查网络后重试。')
 
 function pick(lon: number, lat: number) { [model.value.pin, model.value.division] = [[lon, lat], ''] }
 function locateUser() {
-  const failed = () => { fault.value = `没有得到位置，请${otherWays()}。` }
+  const failed = () => { fault.value = `未获取到位置，请${otherWays()}。` }
   if (!navigator.geolocation) failed()
   else navigator.geolocation.getCurrentPosition(at => pick(at.coords.longitude, at.coords.latitude), failed, { timeout: 15_000 })
 }
-const otherWays = () => (isMapBlank.value ? '选择区县' : '在地图上点一下大致位置，或者选择区县')
+const otherWays = () => (isMapBlank.value ? '选择区县' : '请在地图上点选大致位置，或选择区县')
 const county = computed(() => areaInfo.data.value?.counties.find(one => destination.value?.division.startsWith(one.code)))
 let pendingLookUp = Promise.resolve()
 let lookUpFault = ''
@@ -76,8 +76,8 @@ async function lookUp() {
 }
 
 function stepFault() {
-  if (step.value === 1) return !model.value.place.trim() ? '请写明在哪里，例如：城关街道，水泥厂北门外。' : destination.value ? '' : lookUpFault || `请${otherWays()}。`
-  return model.value.text.trim() ? phoneFault() : '请说说看到、闻到或者听到了什么。'
+  if (step.value === 1) return !model.value.place.trim() ? '请填写事发地点，例如：城关街道，水泥厂北门外。' : destination.value ? '' : lookUpFault || `请${otherWays()}。`
+  return model.value.text.trim() ? phoneFault() : '请描述您看到、闻到或听到的情况。'
 }
 const phoneFault = () => (isMistypedPhone(model.value.phone) ? '手机号应为 11 位；如不留电话，请清空。' : '')
 async function next() {
@@ -91,7 +91,7 @@ function chooseFiles(event: Event) {
   fault.value = oversized ? `“${oversized.name}”超过 ${sizeText(attachments.most)}，请截取关键的一段再选。` : ''
   const all = [...files.value, ...chosen.filter(file => file.size <= attachments.most)]
   files.value = all.slice(0, 9)
-  if (all.length > 9) fault.value = `最多 9 个文件，后 ${all.length - 9} 个没有选上。`
+  if (all.length > 9) fault.value = `最多 9 个文件，后 ${all.length - 9} 个未添加。`
 }
 async function send() {
   progressText.value = '正在发送…'
@@ -121,13 +121,13 @@ async function uploadFiles() {
 
 <template>
   <div v-if="sentCode" class="sent">
-    <h1>收到了</h1>
+    <h1>提交成功</h1>
     <p>查询码 <b class="code">{{ sentCode }}</b></p>
-    <p>记下或者截图保存。办到哪一步、怎么答复，都凭它在“<RouterLink :to="`/complaints?code=${sentCode}`">查投诉进度</RouterLink>”里看。</p>
+    <p>请记录或截图保存。办理进度和答复可凭查询码在“<RouterLink :to="`/complaints?code=${sentCode}`">查投诉进度</RouterLink>”中查看。</p>
     <p v-if="progressText" role="status">{{ progressText }}</p>
     <p v-else-if="files.length"><span role="alert" class="fault gap-above">{{ fault }}</span> <button type="button" class="plain"
-      @click="fault = ''; uploadFiles()">再传一次</button></p>
-    <p v-else-if="lostFiles" class="fault gap-above">照片或录像尚未传完，请在“查投诉进度”中补传。</p>
+      @click="fault = ''; uploadFiles()">重新上传</button></p>
+    <p v-else-if="lostFiles" class="fault gap-above">照片或录像尚未上传完毕，请在“查投诉进度”中补传。</p>
   </div>
   <div v-else class="two">
     <form @submit.prevent="step < 3 ? next() : send()">
@@ -135,66 +135,66 @@ async function uploadFiles() {
       <template v-if="step === 1">
         <p v-if="sentCodes.length" class="hint">您已提交的投诉，查询码：<RouterLink v-for="code in sentCodes" :key="code"
           :to="`/complaints?code=${code}`">{{ code }}　</RouterLink></p>
-        <h1>是什么，在哪里</h1>
-        <div class="kinds" role="radiogroup" aria-label="是什么">
+        <h1>问题类别和地点</h1>
+        <div class="kinds" role="radiogroup" aria-label="问题类别">
           <button v-for="[key, { word }] in kinds" :key="key" type="button" role="radio" :aria-checked="model.kind === key"
             @click="model.kind = key">{{ word }}</button>
         </div>
-        <h2>在哪里</h2>
-        <p class="hint">{{ isMapBlank ? '写明具体地点，再点“用我的位置”或者选择区县。' : '在地图上点大致位置即可，具体地点写在下面。' }}</p>
+        <h2>事发地点</h2>
+        <p class="hint">{{ isMapBlank ? '请填写具体地点，再点击“用我的位置”或选择区县。' : '请在地图上点选大致位置，并在下方填写具体地点。' }}</p>
         <RegionMap v-if="areaInfo.data.value && !isMapBlank" class="map" :region="areaInfo.data.value.region" :marks="marks" picking label="点出位置" @pick="pick"
           @blank="isMapBlank = true" />
         <div class="where">
-          <input class="grow" v-model="model.place" aria-label="在哪里" maxlength="200" placeholder="例如：水泥厂北门外">
+          <input class="grow" v-model="model.place" aria-label="事发地点" maxlength="200" placeholder="例如：水泥厂北门外">
           <button type="button" class="plain" @click="locateUser">用我的位置</button>
         </div>
-        <p v-if="pin && destination" class="hint taken" role="status">已记下位置{{ county ? `，在${county.name}` : '。知道在哪个区县的请选一下，办得更快' }}。</p>
-        <label class="county">或者选择区县
+        <p v-if="pin && destination" class="hint taken" role="status">已记下位置{{ county ? `，在${county.name}` : '。选择所在区县有助于加快办理' }}。</p>
+        <label class="county">或选择区县
           <select v-model="model.division"><option value="">{{ isMapBlank ? '按我的位置' : '按地图上的位置' }}</option>
             <option v-for="one in areaInfo.data.value?.counties" :key="one.code" :value="one.code">{{ one.name }}</option></select></label>
       </template>
       <template v-else-if="step === 2">
-        <h1>说说经过</h1>
+        <h1>情况描述</h1>
         <textarea v-model="model.text" rows="6" maxlength="4000" aria-label="经过" placeholder="例如：这几天晚上八点以后，有刺鼻的气味，到半夜才散。" />
         <div class="kinds three" role="radiogroup" aria-label="持续情况">
           <button v-for="[key, { word }] in durations" :key="key" type="button" role="radio" :aria-checked="model.lasting === key"
             @click="model.lasting = key">{{ word }}</button>
         </div>
-        <p class="photos gap-around"><b>照片或录像</b> <small>可以不传</small></p>
+        <p class="photos gap-around"><b>照片或录像</b> <small>选填</small></p>
         <label class="plain file">添加照片或录像<input type="file" multiple accept="image/*,video/*" @change="chooseFiles"></label>
         <p v-if="files.length" class="hint">
           已选 {{ files.length }} 个：{{ files.map(file => plainText(file.name)).join('、') }} <button type="button" class="as-link" @click="files = []">重选</button>
         </p>
-        <label>手机号 <small>可以不留；留了方便核实、领举报奖励</small>
+        <label>手机号 <small>选填，便于核实情况和领取举报奖励</small>
           <input v-model="model.phone" inputmode="tel" autocomplete="tel" maxlength="20"></label>
         <input v-model="model.website" class="trap" name="website" tabindex="-1" autocomplete="off" aria-hidden="true">
       </template>
       <template v-else>
-        <h1>看一遍再发送</h1>
+        <h1>核对并提交</h1>
         <dl>
-          <dt>您写的</dt>
+          <dt>您填写的内容</dt>
           <dd>{{ summary }} <button type="button" class="as-link" @click="goToStep(1)">改</button></dd>
           <dt>经过</dt><dd class="said written">{{ plainText(model.text) }} <button type="button" class="as-link" @click="goToStep(2)">改</button></dd>
           <template v-if="model.phone"><dt>电话</dt><dd>{{ model.phone }}</dd></template>
         </dl>
       </template>
-      <p v-if="step > 1 && lostFiles" class="fault gap-above">页面已刷新，请在“说说经过”中重新添加照片或录像。</p>
+      <p v-if="step > 1 && lostFiles" class="fault gap-above">页面已刷新，请在“情况描述”中重新添加照片或录像。</p>
       <p v-if="fault" role="alert" class="fault gap-above">{{ fault }}</p>
       <p class="acts">
         <button v-if="step > 1" type="button" class="plain" @click="router.back()">上一步</button>
         <button type="submit" class="main" :disabled="progressText !== ''">{{ progressText || (step < 3 ? '下一步' : '发送投诉') }}</button>
-        <span v-if="step === 1" class="hint">还有 2 步，不用注册</span>
+        <span v-if="step === 1" class="hint">还有 2 步，无需注册</span>
       </p>
     </form>
     <aside v-if="destination">
       <h2>会送到{{ destination.desk }}</h2>
       <ol>
-        <li><b>发送后</b><p>您拿到一个查询码</p></li>
-        <li><b>{{ dayText(destination.acceptBy) }}前</b><p>告诉您是否受理</p></li>
-        <li><b>去现场查</b><p>每一步都能用查询码看到</p></li>
+        <li><b>发送后</b><p>获取查询码</p></li>
+        <li><b>{{ dayText(destination.acceptBy) }}前</b><p>告知是否受理</p></li>
+        <li><b>现场核查</b><p>凭查询码可查看每一步进展</p></li>
         <li><b>受理后 {{ destination.closeDays }} 天内</b><p>办结，并答复您</p></li>
       </ol>
-      <p class="lock">企业看不到您是谁</p>
+      <p class="lock">您的身份对企业保密</p>
       <template v-if="nearbySources.length">
         <h3>附近企业已公开的情况</h3>
         <p v-for="one in nearbySources" :key="one.id"><RouterLink :to="`/sources/${one.id}`">{{ plainText(one.name) }}</RouterLink>　{{ one.standing }}</p>

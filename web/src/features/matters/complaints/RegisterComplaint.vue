@@ -88,19 +88,19 @@ async function save() {
     <div class="fields">
       <div class="whole">
         <el-input ref="box" v-model="pastedText" type="textarea" :rows="2" resize="none" maxlength="10000" aria-label="粘贴工单"
-          placeholder="把 12345 工单的文字粘贴到这里（Ctrl+V），自动填入下面各项；也可以直接填写" />
+          placeholder="将 12345 工单的文字粘贴到此处（Ctrl+V），可自动填入以下各项；也可直接填写" />
         <p v-if="readStatus" class="hint" role="status">{{ readStatus }}</p>
-        <section v-if="unsurePieces.length" class="asked" aria-label="拿不准的内容">
+        <section v-if="unsurePieces.length" class="asked" aria-label="待确认的内容">
           <p>
-            <b>这 {{ unsurePieces.length }} 处拿不准，还没有填入。</b>反映内容和地点会给执法人员看，举报人的住址请选“不用”。
-            <button type="button" class="as-link" @click="unsurePieces = []">都不用</button>
+            <b>以下 {{ unsurePieces.length }} 处内容待确认，尚未填入。</b>反映内容和地点对执法人员可见，举报人住址请选择“不填入”。
+            <button type="button" class="as-link" @click="unsurePieces = []">均不填入</button>
           </p>
           <ul>
             <li v-for="(piece, at) in unsurePieces" :key="`${piece.label}：${piece.value}`">
               <span>{{ plainText(piece.label ? `${piece.label}：${piece.value}` : piece.value) }}</span>
               <div>
                 <el-button v-for="(word, field) in pieceTargets" :key="field" size="small" @click="assignPiece(at, field)">{{ word }}</el-button>
-                <el-button size="small" @click="assignPiece(at)">不用</el-button>
+                <el-button size="small" @click="assignPiece(at)">不填入</el-button>
               </div>
             </li>
           </ul>
@@ -112,7 +112,7 @@ async function save() {
       <FormField v-slot="{ id }" field="outerNumber" label="工单号">
         <el-input :id="id" v-model="model.outerNumber" :maxlength="maxLengthOf('/api/complaints', 'outerNumber')" />
       </FormField>
-      <FormField v-slot="{ id }" field="receivedAt" label="收到时间（期限从这时起算）"><MomentPicker :id="id" v-model="model.receivedAt" /></FormField>
+      <FormField v-slot="{ id }" field="receivedAt" label="收到时间（期限自此起算）"><MomentPicker :id="id" v-model="model.receivedAt" /></FormField>
       <FormField v-slot="{ id }" field="division" label="区县" required><CountyPicker :id="id" v-model="model.division" /></FormField>
       <FormField v-slot="{ id }" field="place" label="事发地点" required>
         <el-input :id="id" v-model="model.place" :maxlength="maxLengthOf('/api/complaints', 'place')" />
@@ -134,10 +134,10 @@ async function save() {
       <FormField v-slot="{ id }" field="fileIds" label="材料" class="files"><FileUpload :id="id" v-model="model.files" /></FormField>
       <AssistantSuggestion v-if="isAssistantOn" class="whole" :chosen="{ kind: model.kind, county: model.division, source: model.source?.id ?? null }"
         :of="{ text: model.text, place: model.place, name: model.name, phone: model.phone, secret: model.secret }" @take="takeSuggestion">
-        <el-checkbox v-model="model.secret" size="small">举报人要求保密或者奖励（不发给模型）</el-checkbox>
+        <el-checkbox v-model="model.secret" size="small">举报人要求保密或奖励（不发送给模型）</el-checkbox>
       </AssistantSuggestion>
       <p v-if="model.source" class="whole hint">
-        接着受理时，被反映方先填{{ plainText(model.source.name) }}。<button type="button" class="as-link" @click="model.source = null">不填</button>
+        受理时，被反映方默认填写为{{ plainText(model.source.name) }}。<button type="button" class="as-link" @click="model.source = null">不填</button>
       </p>
     </div>
   </ActionDialog>

@@ -29,7 +29,7 @@ const mayReward = computed(() => props.one.named && props.one.clueId && props.be
       <div v-for="([head, from], at) in plannedParts" :key="head" class="ahead"><h3>{{ '一二三'[at] }}、{{ head }}</h3><p class="hint">{{ from }}</p></div>
     </template>
     <p v-if="one.reply" class="said">{{ plainText(one.reply) }}</p>
-    <p v-if="one.reply && one.outerNumber && !one.importedOn" class="hint">本系统不替您向{{ channelWord(one) }}的平台提交，请复制后在那里回复。</p>
+    <p v-if="one.reply && one.outerNumber && !one.importedOn" class="hint">本系统不会向{{ channelWord(one) }}的平台提交，请复制后在该平台回复。</p>
     <dl class="facts">
       <template v-if="one.proved !== null"><dt>是否属实</dt><dd>{{ one.proved ? one.provedAs ?? '属实' : '不属实' }}</dd></template>
       <template v-if="one.forwardedTo"><dt>承办部门</dt><dd>{{ plainText(one.forwardedTo) }}</dd></template>
@@ -45,7 +45,7 @@ const mayReward = computed(() => props.one.named && props.one.clueId && props.be
     </dl>
     <AppealList :appeals="one.appeals" />
     <p v-if="mayReward && session.may('triageClues')">
-      <RequestButton :path="`/api/complaints/${one.id}/reward`" word="提出奖励" next="按罚款和等级算出金额，由另一人审批。" size="small" @done="emit('done')" />
+      <RequestButton :path="`/api/complaints/${one.id}/reward`" word="提出奖励" next="按罚款和等级计算金额，由另一人审批。" size="small" @done="emit('done')" />
     </p>
   </StepCard>
 </template>

@@ -46,7 +46,7 @@ const verb = computed(() => (task.value?.mayReview ? '审核并答复' : '答复
 const actionHint = computed(() => {
   if (isVerdictOpen.value) return '核查情况不足以判断所反映的问题是否属实，请选择，或退回补查。'
   if (task.value?.mayReview) return '一次完成：审核通过、办结任务、答复'
-  return task.value && ['feedback', 'verified'].includes(task.value.state) ? '任务由另一人审核，这里只答复' : '举报人凭查询码看到全文'
+  return task.value && ['feedback', 'verified'].includes(task.value.state) ? '任务由另一人审核，此处仅作答复' : '举报人凭查询码看到全文'
 })
 async function send() {
   [busy.value, fault.value] = [true, '']
@@ -69,14 +69,14 @@ const sendBack = () => call('POST', `/api/tasks/${task.value!.id}/send-back`, { 
 </script>
 
 <template>
-  <StepCard :number="4" title="答复" stands="due" :note="draft.parts.length ? '已按核查情况拟稿' : '没有可以引用的记录，请自己写'">
+  <StepCard :number="4" title="答复" stands="due" :note="draft.parts.length ? '已按核查情况拟稿' : '暂无可引用的记录，请自行填写'">
     <template v-if="draft.parts.length" #aside>
       <button type="button" class="as-link"
         @click="typedText = typedText === undefined ? draftText : undefined">{{ typedText === undefined ? '修改' : '恢复拟稿' }}</button>
     </template>
     <el-input v-if="typedText !== undefined" v-model="typedText" type="textarea" :autosize="{ minRows: 10 }"
       :maxlength="maxLengthOf('/api/complaints/{}/reply', 'reply')" aria-label="答复"
-      placeholder="查了什么、结果怎样、怎么处理" />
+      placeholder="核查内容、结果及处理情况" />
     <div v-else class="draft">
       <p>{{ opening }}</p>
       <p v-for="(part, at) in parts" :key="at">
@@ -88,13 +88,13 @@ const sendBack = () => call('POST', `/api/tasks/${task.value!.id}/send-back`, { 
       </p>
       <p>感谢您的监督。</p>
       <p class="signed">{{ draft.signed }}</p>
-      <p class="hint key"><span>带底色的字</span>取自笔录和文书，点一下看出处。没有写入举报人信息、复查日期和未决定的事。</p>
+      <p class="hint key"><span>带底色的字</span>取自笔录和文书，点击可查看出处。未写入举报人信息、复查日期和尚未决定的事项。</p>
     </div>
     <template #foot>
       <DraftButton :model-value="typedText ?? draftText" label="答复" :of="{ complaintId: one.id }" @update:model-value="typedText = $event" />
       <el-radio-group v-if="progress.seen" v-model="verdict" aria-label="反映的情况是否属实" size="small" :options="optionsOf(verdicts)" />
       <el-checkbox v-if="progress.together.length" v-model="replyToAll" size="small" :title="progress.together.map(other => other.number).join('、')">
-        一并答复同一件事的另 {{ progress.together.length }} 件
+        一并答复同一事项的其他 {{ progress.together.length }} 件
       </el-checkbox>
       <p :class="fault ? 'fault' : 'hint'" :role="fault ? 'alert' : undefined">{{ fault || actionHint }}</p>
       <div class="buttons">
@@ -102,7 +102,7 @@ const sendBack = () => call('POST', `/api/tasks/${task.value!.id}/send-back`, { 
         <el-button v-if="task?.maySendBack" @click="isSendBackOpen = true">退回补查</el-button>
         <ActionButtons v-if="others.length" :acts="others" @act="key => emit('act', key)" />
       </div>
-      <ActionDialog v-model="sendBackForm" v-model:open="isSendBackOpen" title="退回补查" verb="退回" next="执法人员重新检查或者补充反馈。" :save="sendBack" @done="emit('done')">
+      <ActionDialog v-model="sendBackForm" v-model:open="isSendBackOpen" title="退回补查" verb="退回" next="执法人员重新检查或补充反馈。" :save="sendBack" @done="emit('done')">
         <FormField v-slot="{ id }" field="reason" label="补查事项" required><el-input :id="id" v-model="sendBackForm.reason" type="textarea"
           :rows="3" /></FormField>
       </ActionDialog>

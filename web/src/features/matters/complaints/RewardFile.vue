@@ -15,7 +15,7 @@ const id = String(useRoute().params.id)
       ['提出时间', shortText(it.proposedAt)], ['领取期限', it.claimBy], ['发放人', it.paidBy],
     ]">
     <template #default="{ thing }">
-      <p v-if="thing.state === 'approved'" class="hint">举报人凭查询码在公开网站上看到领取码，带领取码来就能领，不问姓名。</p>
+      <p v-if="thing.state === 'approved'" class="hint">举报人凭查询码在公开网站获取领取码，凭领取码领取奖励，无需提供姓名。</p>
       <p><RouterLink :to="`/complaints/${thing.complaintId}`">查看举报件</RouterLink></p>
     </template>
   </WorkflowPage>

@@ -23,19 +23,19 @@ const demands = computed(() => {
       <RouterLink :to="`/correct/${one.id}?field=enterpriseId`">更正被反映方</RouterLink>
     </template>
     <p v-if="!one.acceptedAt && !one.enterpriseName" class="hint">
-      {{ one.state === 'received' ? '由执法负责人受理并派人。' : one.importedOn ? '导入的记录没有受理和派发的情况。' : '没有受理。' }}
+      {{ one.state === 'received' ? '由执法负责人受理并派发。' : one.importedOn ? '导入的记录不含受理和派发情况。' : '未受理。' }}
     </p>
     <dl v-else class="facts">
       <dt>被反映方</dt>
       <dd><RouterLink v-if="one.enterpriseId" :to="`/sources/${one.enterpriseId}`">{{ plainText(one.enterpriseName ?? '') }}</RouterLink>
-        <template v-else>{{ plainText(one.enterpriseName ?? '到现场再定') }}</template></dd>
+        <template v-else>{{ plainText(one.enterpriseName ?? '到现场后确定') }}</template></dd>
       <template v-if="progress.task?.crew.length"><dt>执法人员</dt><dd>{{ progress.task.crew.join('、') }}</dd></template>
       <template v-if="progress.task?.unsigned"><dt>审批</dt><dd>{{ plainText(progress.task.unsigned) }}</dd></template>
       <template v-if="demands && !progress.seen"><dt>要求</dt><dd>{{ plainText(demands) }}</dd></template>
       <template v-if="beside.clue">
         <dt>线索</dt>
         <dd><RouterLink :to="`/clues/${beside.clue.id}`">{{ beside.clue.number }}</RouterLink> <span class="hint">{{ beside.clue.state }}
-          <template v-if="beside.clue.assignBy">，应在{{ dayText(beside.clue.assignBy) }}前派人</template></span></dd>
+          <template v-if="beside.clue.assignBy">，应在{{ dayText(beside.clue.assignBy) }}前派发</template></span></dd>
       </template>
       <template v-if="progress.task">
         <dt>任务</dt>

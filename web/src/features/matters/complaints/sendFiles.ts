@@ -13,7 +13,7 @@ export async function sendFiles(code: string, files: readonly File[], onFileStar
     left.push(file)
     reasons.set(why, `${reasons.get(why) ?? ''}“${file.name}”`)
   }
-  return { left, said: [...reasons].map(([why, names]) => `${names}没有传上：${why}`).join('') }
+  return { left, said: [...reasons].map(([why, names]) => `${names}上传失败：${why}`).join('') }
 }
 
 async function tryUpload(code: string, file: File): Promise<string | undefined> {
@@ -24,5 +24,5 @@ async function tryUpload(code: string, file: File): Promise<string | undefined> 
     await call('POST', `/api/public/complaints/${encodeURIComponent(code)}/files`, form as never)
     return undefined
   }
-  catch (thrown) { return thrown instanceof Problem ? thrown.title : '没有连上，请检查网络后再试。' }
+  catch (thrown) { return thrown instanceof Problem ? thrown.title : '连接失败，请检查网络后重试。' }
 }

@@ -30,7 +30,7 @@ watch([reason, page], () => void load.reload())
         <el-radio value="">全部原因</el-radio>
         <el-radio v-for="one in data.reasons" :key="one.text" :value="one.text">{{ plainText(one.text) }}（{{ one.parties }} 家，{{ one.rows }} 行）</el-radio>
       </el-radio-group>
-      <p v-if="!data.total" class="hint">本辖区内没有这样的行。</p>
+      <p v-if="!data.total" class="hint">本辖区内无符合条件的记录。</p>
       <div v-for="sheet in data.sheets" :key="sheet.name" class="sheet" tabindex="0" role="group" :aria-label="sheet.name">
         <table class="ruled">
           <caption>{{ plainText(sheet.name) }} <span class="hint">{{ plainText([...new Set(sheet.lines.map(line => line.file))].join('、')) }}</span></caption>

@@ -31,7 +31,7 @@ async function runTrial() {
   <ActionDialog v-if="mayEdit" v-model="model" v-model:open="open" :title="plainText(check.title)" verb="保存" wide
     next="保存后重新比对，不再成立的结果自动撤回。" :save="() => call('POST', '/api/cross-checks', body())" @done="emit('done')">
     <p>{{ check.rule }}</p>
-    <p class="hint">这些容差是本系统自定的，没有用真实数据试过，也不是认定违法的标准。请按本地查实的情况调整。</p>
+    <p class="hint">容差为本系统预设，未经真实数据检验，不作为认定违法的标准。请根据本地查实情况调整。</p>
     <div class="tolerances">
       <FormField v-for="one in check.tolerances" :key="one.name" v-slot="{ id }" :field="one.name" :label="one.name + (one.unit && `（${one.unit}）`)"
         :hint="`原定 ${one.shipped}`">
@@ -40,7 +40,7 @@ async function runTrial() {
     </div>
     <p>
       <el-button :loading="isTrying" @click="runTrial">试算</el-button>
-      <el-checkbox v-model="model.paused" class="paused">停用这项比对</el-checkbox>
+      <el-checkbox v-model="model.paused" class="paused">停用该比对</el-checkbox>
     </p>
     <section v-if="trialResult" aria-label="试算结果" class="tried">
       <b>试算：{{ trialResult.hits }} 条不符{{ typeof check.open === 'number' ? `（现在待核实 ${check.open} 条）` : '' }}，{{ shareOf('unjudged')?.rows }} 行无法判断。</b>
@@ -50,7 +50,7 @@ async function runTrial() {
   </ActionDialog>
   <el-dialog v-else v-model="open" :title="plainText(check.title)" width="min(620px, 94vw)" append-to-body>
     <p>{{ plainText(check.rule) }}</p>
-    <p class="hint">预设的容差不是法定标准，也未经真实数据检验，请按本地的查实情况调整。执法机构的负责人可以修改。</p>
+    <p class="hint">预设的容差不是法定标准，也未经真实数据检验，请按本地的查实情况调整。执法机构的负责人可修改。</p>
   </el-dialog>
 </template>
 

@@ -56,7 +56,7 @@ const unjudgedCheck = shallowRef<Check>()
   <LoadState v-slot="{ data }" :load="load">
     <div class="head">
       <h1>
-        数据碰撞：<span v-if="data.parties" class="bad fault">{{ data.parties }} 家数据不符</span><template v-else>{{ hasRun ? '已比对的数据均相符' : '还没有比对' }}</template>{{
+        数据碰撞：<span v-if="data.parties" class="bad fault">{{ data.parties }} 家数据不符</span><template v-else>{{ hasRun ? '已比对的数据均相符' : '尚未比对' }}</template>{{
           idleCount && hasRun ? `，另有 ${idleCount} 项因数据过旧或缺表未比对` : '' }}
       </h1>
       <span v-if="data.ranAt" class="hint">{{ shortText(data.ranAt) }} 比对</span>
@@ -64,7 +64,7 @@ const unjudgedCheck = shallowRef<Check>()
     <div class="desk">
       <section class="card checks" aria-label="比对项目">
         <header>
-          <h2>比对项目</h2><span class="hint">小字是各表何时导出</span>
+          <h2>比对项目</h2><span class="hint">小字为各表的导出时间</span>
           <RouterLink v-if="session.may('dispatchTasks')" to="/cross-checks/own/new">自建比对</RouterLink>
           <RouterLink v-if="session.may('checkOrders')" to="/cross-checks/import">导入表格</RouterLink>
         </header>
@@ -99,15 +99,15 @@ const unjudgedCheck = shallowRef<Check>()
         </div>
         <footer class="hint">
           转线索 {{ sum(one => one.clues) }} 条，查实 {{ sum(one => one.confirmed) }} 条
-          <RouterLink to="/cross-hits?state=usual">已定为正常的 {{ data.usual }} 条 ›</RouterLink>
+          <RouterLink to="/cross-hits?state=usual">已认定正常 {{ data.usual }} 条 ›</RouterLink>
         </footer>
       </section>
       <section class="card chosen" aria-label="碰撞结果">
         <HitDetail v-if="chosenHitId" :id="chosenHitId" :key="chosenHitId" @done="showNextHit">
           <button v-if="expandedCheck" type="button" class="as-link" @click="showRule(expandedCheck)">比对规则 ›</button>
         </HitDetail>
-        <EmptyState v-else kind="empty" :title="checks.some(one => one.state === 'running') ? '正在比对' : hasRun ? '没有待核实的结果' : '先导入表格'"
-          detail="把固废平台、排污许可平台、供电公司等导出的表格原样导入，半分钟内开始比对。点左边的名称，可以看每项比对的规则。" />
+        <EmptyState v-else kind="empty" :title="checks.some(one => one.state === 'running') ? '正在比对' : hasRun ? '暂无待核实的结果' : '先导入表格'"
+          detail="将固废平台、排污许可平台、供电公司等导出的表格原样导入，半分钟内开始比对。点击左侧名称可查看比对规则。" />
       </section>
     </div>
     <CheckRows v-if="unjudgedCheck" :code="unjudgedCheck.code" :wanted="{ part: 'unjudged', title: `${unjudgedCheck.title}：无法判断的行` }"

@@ -36,7 +36,7 @@ function restartImport(kind?: string, file?: File) {
   void reload()
 }
 async function remove(table: Table) {
-  if (!await confirmAction(`“${table.name}”和导入的各行都会删除，不能恢复。`, '删除')) return
+  if (!await confirmAction(`“${table.name}”及已导入的数据将被删除，无法恢复。`, '删除')) return
   await perform(() => call('POST', `/api/cross-tables/${table.id}/remove`, { version: table.version }), '已删除')
   restartImport()
 }
@@ -50,21 +50,21 @@ async function remove(table: Table) {
   <section v-else class="card own gap-below" aria-label="本局自建的表">
     <header>
       <h2>本局自建的表</h2>
-      <span class="hint">下面的种类里没有的表，选一个文件，说明各列是什么，就能导入和比对。</span>
+      <span class="hint">如下列种类中没有所需的表，可选择文件并说明各列含义后导入、比对。</span>
       <input ref="input" type="file" accept=".xlsx,.xls,.csv,.txt" class="only-read" tabindex="-1" aria-hidden="true" @change="onFilePicked">
       <el-button @click="input?.click()">用文件新建</el-button>
     </header>
     <p v-for="table in tables" :key="table.id">
       <b>{{ plainText(table.name) }}</b>
       <span class="hint">
-        {{ table.columns.length }} 列，{{ table.exportedOn ? `${dayText(table.exportedOn)} 导出` : '还没有导入' }}{{
+        {{ table.columns.length }} 列，{{ table.exportedOn ? `${dayText(table.exportedOn)} 导出` : '尚未导入' }}{{
           table.checks.length ? `，用于${plainText(table.checks.join('、'))}` : '' }}
       </span>
       <template v-if="table.mayChange">
-        <button type="button" class="as-link" @click="edit(table)">改名或者加列</button>
+        <button type="button" class="as-link" @click="edit(table)">改名或加列</button>
         <button type="button" class="as-link" @click="remove(table)">删除</button>
       </template>
-      <span v-else class="hint">上级建的</span>
+      <span v-else class="hint">上级创建</span>
     </p>
   </section>
   <ImportPage :key="importing.edition" only="数据碰撞" :opens="importing.kind" :alone="!!importing.file" :brought="importing.file" />

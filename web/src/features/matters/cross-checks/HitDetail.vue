@@ -51,8 +51,8 @@ const yuan = (amount: number) => (amount < 10_000 ? `${amount} 元` : `${amount 
 const chosenAction = shallowRef<NextAction>()
 const isFormOpen = ref(false)
 const actionHints: Record<string, string> = {
-  raise: '这些行写成比对表附在线索上，以后不再变动。立案期限从今天起算。',
-  settle: '以后导入的表格不再重复列出；逐条比对的项目有了新的记录，才重新列出。',
+  raise: '所列记录将生成比对表附于线索，此后不再变动。立案期限自今日起算。',
+  settle: '今后导入表格时不再重复列出；逐条比对的项目出现新记录时将重新列出。',
   identify: '随后重新比对。',
 }
 function openForm(next: NextAction) {
@@ -72,17 +72,17 @@ async function onActionDone() {
         <slot />
         <p class="hint">
           <RouterLink v-if="thing.enterpriseId" :to="`/sources/${thing.enterpriseId}`">{{ plainText(thing.party) }}</RouterLink>
-          <template v-else>{{ plainText(thing.party) }}{{ points.length ? '' : '（没有登记）' }}</template>
+          <template v-else>{{ plainText(thing.party) }}{{ points.length ? '' : '（未登记）' }}</template>
           · {{ plainText(thing.title) }} {{ thing.period }} <StateTag v-bind="words.CrossHitState[thing.state]" />
-          <StateTag v-if="data.old" word="最后一行已过两年" tone="paused" />
+          <StateTag v-if="data.old" word="最后一条记录已超过两年" tone="paused" />
           <RouterLink v-if="thing.clueId" :to="`/clues/${thing.clueId}`">查看线索</RouterLink>
         </p>
-        <p v-if="thing.remark" class="hint">{{ thing.state === 'usual' ? '属正常的理由' : '上次定为正常的理由' }}：{{ plainText(thing.remark) }}</p>
+        <p v-if="thing.remark" class="hint">{{ thing.state === 'usual' ? '属正常的理由' : '上次认定正常的理由' }}：{{ plainText(thing.remark) }}</p>
         <p v-if="data.similar.length" class="hint">名称相近的已登记企业：{{ plainText(data.similar.join('、')) }}</p>
         <p v-for="one in data.nearest" :key="one.table" class="hint">
-          {{ plainText(one.table) }}里{{ one.names.length ? `名称最相近的：${plainText(one.names.join('、'))}` : '没有名称相近的单位' }}
+          {{ plainText(one.table) }}中{{ one.names.length ? `名称最相近的单位：${plainText(one.names.join('、'))}` : '暂无名称相近的单位' }}
         </p>
-        <p v-if="data.reports" class="hint">各项比对中这家机构存疑的报告：{{ data.reports }}。一年内虚假报告数量较大又有违法所得的，可能涉嫌犯罪。</p>
+        <p v-if="data.reports" class="hint">各项比对中该机构存疑的报告：{{ data.reports }}。一年内虚假报告数量较大又有违法所得的，可能涉嫌犯罪。</p>
       </header>
       <div v-for="sheet in sheets" :key="sheet.name" class="sheet" tabindex="0" role="group" :aria-label="sheet.name">
         <table class="ruled">
@@ -97,15 +97,15 @@ async function onActionDone() {
         </table>
       </div>
       <p class="hint rule">
-        <b v-if="data.gone">有 {{ data.gone }} 行的导入已经撤销。</b>
-        <b v-if="data.named > 200">这里是 {{ data.named }} 行中的 200 行，其余见比对表。</b>
-        {{ plainText(thing.ruleText) }}容差不是法定标准，比对结果只作线索。查过的表：{{ data.searched.join('；') || '已经撤销' }}。
+        <b v-if="data.gone">有 {{ data.gone }} 行的导入已撤销。</b>
+        <b v-if="data.named > 200">共 {{ data.named }} 行，此处显示 200 行，其余见比对表。</b>
+        {{ plainText(thing.ruleText) }}容差不是法定标准，比对结果仅作为线索。已比对的表：{{ data.searched.join('；') || '已撤销' }}。
       </p>
       <div class="below">
         <div v-if="points.length">
           <RegionMap class="map" :region="thing.division" :points="points" :base="bases.data.value?.[0]" fit-drawn label="图斑和周边的污染源" />
           <p v-if="data.zones.length"><b>位于饮用水水源保护区内：</b>{{ plainText(data.zones.join('、')) }}</p>
-          <p v-if="!data.around.length" class="hint">3 公里内没有登记了坐标的污染源；档案里没有坐标的企业查不到。</p>
+          <p v-if="!data.around.length" class="hint">3 公里内无已登记坐标的污染源；档案中无坐标的企业不在查询范围内。</p>
           <p v-for="one in data.around" :key="one.id" class="hint">
             {{ one.metres }} 米 <RouterLink :to="`/sources/${one.id}`">{{ plainText(one.name) }}</RouterLink> {{ one.about }}
           </p>
@@ -114,12 +114,12 @@ async function onActionDone() {
         <div>
           <h3 v-if="data.explanations.length">可能的正常原因</h3>
           <ul class="bulleted gap-below"><li v-for="one in data.explanations" :key="one">{{ one }}</li></ul>
-          <h3 v-if="data.causes.length">查实后可能的案由 <span class="hint">按最后一行的日期；数据不符只是线索</span></h3>
+          <h3 v-if="data.causes.length">查实后可能的案由 <span class="hint">以最后一条记录的日期为准；数据不符仅作为线索</span></h3>
           <p v-for="(cause, at) in data.causes" :key="at" class="cause">
-            <span>{{ cause.name }} <span class="hint">{{ cause.article ?? '案由库里没有那一天适用的处罚依据' }}</span></span>
+            <span>{{ cause.name }} <span class="hint">{{ cause.article ?? '案由库中无当日适用的处罚依据' }}</span></span>
             <span v-if="cause.mostYuan">{{ cause.leastYuan ? `${yuan(cause.leastYuan)}至 ` : '至多 ' }}{{ yuan(cause.mostYuan) }}</span>
           </p>
-          <p v-if="data.nextStep"><b>怎样核查：</b>{{ plainText(data.nextStep) }}</p>
+          <p v-if="data.nextStep"><b>核查方法：</b>{{ plainText(data.nextStep) }}</p>
         </div>
       </div>
       <details><summary>办理记录</summary><HistoryList :entries="historyOf(data.steps)" /></details>

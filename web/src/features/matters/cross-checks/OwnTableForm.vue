@@ -61,7 +61,7 @@ async function save() {
     :waiting="!table && !proposal" :save="save">
     <div class="pair">
       <FormField v-slot="{ id }" field="name" label="表的名称" required><el-input :id="id" v-model="model.name" maxlength="20" /></FormField>
-      <FormField v-slot="{ id }" field="freshDays" label="导出多少天后算过旧" required>
+      <FormField v-slot="{ id }" field="freshDays" label="导出后有效天数" required>
         <el-input-number :id="id" v-model="model.freshDays" :min="1" :max="3650" :precision="0" :controls="false" />
       </FormField>
     </div>
@@ -77,11 +77,11 @@ async function save() {
     </div>
     <p v-else class="where hint">
       <input ref="input" type="file" accept=".xlsx,.xls,.csv,.txt" class="only-read" tabindex="-1" aria-hidden="true" @change="onFilePicked">
-      <el-button @click="input?.click()">选择文件</el-button> 要加列，请选一个有这些列的文件。
+      <el-button @click="input?.click()">选择文件</el-button> 如需增加列，请选择包含这些列的文件。
     </p>
-    <FormField field="columns" label="各列用作什么" :hint="fixedCount ? '已经有导入的行或者比对，原有的列不能再改；以前导入的行，新加的列是空的。' : undefined">
+    <FormField field="columns" label="各列用途" :hint="fixedCount ? '已有导入数据或比对，原有列无法修改；已导入数据的新增列为空。' : undefined">
       <table>
-        <thead><tr><th>列名</th><th>表里的内容</th><th>用作</th><th>区分记录</th></tr></thead>
+        <thead><tr><th>列名</th><th>表中的内容</th><th>用作</th><th>区分记录</th></tr></thead>
         <tbody>
           <tr v-for="(column, at) in model.columns" :key="column.heading">
             <td>{{ plainText(column.heading) }}</td>
@@ -97,8 +97,8 @@ async function save() {
         </tbody>
       </table>
       <p class="hint">
-        {{ keys.length ? `当事人和${plainText(keys.map(one => one.heading).join('、'))}都相同的是同一条记录，以导出较晚的为准。`
-          : '没有勾选“区分记录”：完全相同的行只算一次；对方改过的行算作另一条，更新前请先撤销上一次导入。' }}
+        {{ keys.length ? `当事人和${plainText(keys.map(one => one.heading).join('、'))}均相同的视为同一条记录，以导出较晚的为准。`
+          : '未勾选“区分记录”：完全相同的行只计一次；对方修改过的行视为另一条记录，更新前请先撤销上一次导入。' }}
       </p>
     </FormField>
   </ActionDialog>

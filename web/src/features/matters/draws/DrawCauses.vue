@@ -17,8 +17,8 @@ type Cause = Progress['causes'][number]
 const remedies = {
   inspector: { word: '递补人员', detail: '从名录库随机递补，原因随结果公开' },
   firm: { word: '递补对象', detail: '撤销任务，从同一类对象中随机递补' },
-  replan: { word: '重新排期', detail: '收回后排到人员有空的工作日' },
-  send: { word: '按抽取派发', detail: '按抽中的人员排到各个工作日' },
+  replan: { word: '重新排期', detail: '收回后安排到人员空闲的工作日' },
+  send: { word: '按抽取派发', detail: '按抽中的人员安排到各个工作日' },
   byHand: { word: '另行指定', detail: '逐项指定人员，并写明原因' },
 } as const
 const visitsOf = (cause: Cause) => props.progress.tasks.filter(one => cause.taskIds.includes(one.id))
@@ -44,7 +44,7 @@ async function sendAll(visitOn: string, perDay?: number) {
   const remote = sent.remote ? `，${sent.remote} 家在正面清单内，改为非现场检查` : ''
   if (sent.count || sent.remote) showSuccess(`已派发 ${sent.count} 家${remote}`)
   const reasons = [...new Set(sent.left.map(one => one.reason))].slice(0, 3).join('')
-  if (sent.left.length) ElMessage({ type: 'warning', message: `${sent.left.length} 家没有派发：${plainText(reasons)}`, duration: 8000 })
+  if (sent.left.length) ElMessage({ type: 'warning', message: `${sent.left.length} 家未派发：${plainText(reasons)}`, duration: 8000 })
 }
 const sendAsEntered = ({ visitOn, perDay }: FormValues) => sendAll(visitOn as string, perDay as number | undefined)
 
@@ -85,7 +85,7 @@ async function applyRemedy(cause: Cause) {
     <li v-if="cleanVisits.length" class="near">
       <button type="button" class="what" @click="emit('show', { title: '未发现问题，尚未核验', visits: cleanVisits })">
         <span class="count">{{ cleanVisits.length }}<small> 家</small></span>
-        <span><b>未发现问题，尚未核验</b><span class="hint">{{ daysWaited ? `最久已等 ${daysWaited} 天 · ` : '' }}可以攒在一起，公开以前核验完</span></span>
+        <span><b>未发现问题，尚未核验</b><span class="hint">{{ daysWaited ? `最长已等待 ${daysWaited} 天 · ` : '' }}可集中核验，须在公开前完成</span></span>
       </button>
       <BulkButton :things="picked(cleanVisits)" act="finish" word="批量核验" :type="progress.causes.length ? 'default' : 'primary'" @done="emit('done')" />
     </li>
@@ -99,17 +99,17 @@ async function applyRemedy(cause: Cause) {
     <li v-if="shutGroup.visits.length" class="near">
       <button type="button" class="what" @click="emit('show', shutGroup)">
         <span class="count">{{ shutGroup.visits.length }}<small> 家</small></span>
-        <span><b>{{ shutGroup.title }}</b><span class="hint">{{ resentCount ? `${resentCount} 家已再次排期 · ` : '' }}档案改为停产后可以递补对象</span></span>
+        <span><b>{{ shutGroup.title }}</b><span class="hint">{{ resentCount ? `${resentCount} 家已再次排期 · ` : '' }}档案改为停产后可递补对象</span></span>
       </button>
       <el-button @click="emit('show', shutGroup)">核实停产</el-button>
     </li>
     <li v-if="!progress.causes.length && !underReview.length && !shutGroup.visits.length && !unsignedGroup.visits.length" class="hint calm">
-      {{ progress.tasks.length ? '没有卡住的：每一家都已排定，人员都能到场。' : '全部办结。' }}
+      {{ progress.tasks.length ? '暂无受阻任务：均已排期，人员均可到场。' : '全部办结。' }}
     </li>
   </ul>
-  <RequestForm v-model:open="isSendOpen" :path="`/api/draws/${id}/send`" title="按抽取派发" :next="told || '每家一张审批表；检查人员的时限从各自的检查日算起。'"
+  <RequestForm v-model:open="isSendOpen" :path="`/api/draws/${id}/send`" title="按抽取派发" :next="told || '每家一张审批表；检查人员的时限自各自的检查日起算。'"
     :initial="{ visitOn: progress.nextWorkday }" :send="sendAsEntered" @done="emit('done')"
-    :overrides="{ visitOn: { hint: `从这天起尽早安排，最迟排到${dayText(progress.visitBy)}，避开休息日、请假和证件到期以后的日子。` } }" />
+    :overrides="{ visitOn: { hint: `自该日起尽早安排，最迟至${dayText(progress.visitBy)}，避开休息日、请假日及证件到期后的日期。` } }" />
 </template>
 
 <style scoped>

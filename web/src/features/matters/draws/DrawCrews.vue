@@ -12,7 +12,7 @@ const blockedIds = computed(() => new Set(props.progress.causes.flatMap(cause =>
 const crews = computed(() => {
   const visitsByCrew = new Map<string, OpenVisit[]>()
   for (const one of props.progress.tasks.filter(task => !task.feedbackAt)) {
-    const name = one.state === 'remote' ? '非现场检查' : plainText([...one.crew].sort().join('、')) || '没有抽到人员'
+    const name = one.state === 'remote' ? '非现场检查' : plainText([...one.crew].sort().join('、')) || '未抽到人员'
     visitsByCrew.set(name, [...visitsByCrew.get(name) ?? [], one])
   }
   return [...visitsByCrew].map(([name, visits]) => ({ name, visits, stuck: visits.filter(one => blockedIds.value.has(one.id)) }))
@@ -25,8 +25,8 @@ const visitsOn = (visits: OpenVisit[], day: string) => visits.filter(one => one.
   <div class="scroll">
     <table v-if="crews.length" class="crews">
       <thead><tr>
-        <th class="name">执法人员</th><th>还剩</th>
-        <th v-for="day in days" :key="day" :title="dayText(day)">{{ day === progress.today ? '今天' : Number(day.slice(8)) }}</th><th>没排上</th>
+        <th class="name">执法人员</th><th>剩余</th>
+        <th v-for="day in days" :key="day" :title="dayText(day)">{{ day === progress.today ? '今天' : Number(day.slice(8)) }}</th><th>未排期</th>
       </tr></thead>
       <tbody><tr v-for="{ name, visits, stuck } in crews" :key="name">
         <td class="name">{{ name }}</td>
@@ -37,12 +37,12 @@ const visitsOn = (visits: OpenVisit[], day: string) => visits.filter(one => one.
           <span v-else class="cell" />
         </td>
         <td>
-          <button v-if="stuck.length" type="button" class="bad" @click="emit('show', { title: `${name}，没排上的`, visits: stuck })">{{ stuck.length }}</button>
+          <button v-if="stuck.length" type="button" class="bad" @click="emit('show', { title: `${name}，未排期`, visits: stuck })">{{ stuck.length }}</button>
           <span v-else class="hint">–</span>
         </td>
       </tr></tbody>
     </table>
-    <p v-else class="hint none">各组都已查完。</p>
+    <p v-else class="hint none">各组均已完成检查。</p>
   </div>
 </template>
 

@@ -118,13 +118,13 @@ async function save() {
             @change="shares[code] = undefined" /></td>
         </tr></tbody>
       </table>
-      <p v-if="!quotas.length" class="caution">没有符合条件的对象，请放宽定向的范围。</p>
+      <p v-if="!quotas.length" class="caution">暂无符合条件的对象，请放宽定向的范围。</p>
       <p v-else role="status" :class="{ caution: (load ?? 0) > 3 }">
-        共抽 <b>{{ total }}</b> 家。检查人员 {{ proposal.data.value.inspectors }} 名，到查完有 {{ proposal.data.value.workdays }} 个工作日{{
+        共抽 <b>{{ total }}</b> 家。检查人员 {{ proposal.data.value.inspectors }} 名，距完成期限有 {{ proposal.data.value.workdays }} 个工作日{{
           load === undefined ? '' : `，每人每天约 ${load} 家` }}。
       </p>
       <p v-for="[reason, names] in unstaffed" :key="reason" class="caution">
-        {{ reason }}：{{ plainText(names.slice(0, 2).join('、')) }}{{ names.length > 2 ? `等 ${names.length} 家` : '' }}抽中后须另行指定人员。可以先补齐人员和证件再封存。
+        {{ reason }}：{{ plainText(names.slice(0, 2).join('、')) }}{{ names.length > 2 ? `等 ${names.length} 家` : '' }}抽中后须另行指定人员。可先补齐人员和证件再封存。
       </p>
       <details v-if="leftOut.length" class="hint"><summary>未列入的对象和人员 {{ proposal.data.value.leftOut.length }} 个，查看原因</summary>
         <p v-for="[reason, names] in leftOut" :key="reason">
@@ -139,29 +139,29 @@ async function save() {
       </el-select>
     </FormField>
     <div class="row value">
-      <FormField v-slot="{ id }" field="valueName" label="公开随机数" required hint="事先无法得知、届时人人可查的数。">
+      <FormField v-slot="{ id }" field="valueName" label="公开随机数" required hint="事先无法得知、届时可公开查询的数字。">
         <el-input :id="id" v-model="model.valueName" maxlength="60" placeholder="例如：双色球第2026148期开奖号码" @keydown.enter.prevent />
       </FormField>
       <FormField v-slot="{ id }" field="valueOn" label="公布日期" required hint="当天两人先后录入，随即抽取。">
         <el-date-picker :id="id" v-model="model.valueOn" value-format="YYYY-MM-DD" :clearable="false" />
       </FormField>
-      <FormField v-slot="{ id }" field="valueTime" label="公布时刻" :required="model.valueOn === today()" hint="今天公布的须写明。">
+      <FormField v-slot="{ id }" field="valueTime" label="公布时刻" :required="model.valueOn === today()" hint="如为今日公布，须予以注明。">
         <el-input :id="id" v-model="model.valueTime" type="time" @keydown.enter.prevent />
       </FormField>
     </div>
     <div class="row">
-      <FormField v-slot="{ id }" field="visitBy" label="查完的期限" required hint="执法证在这天以前到期的人不参加抽取。">
+      <FormField v-slot="{ id }" field="visitBy" label="查完的期限" required hint="执法证在该日之前到期的人员不参加抽取。">
         <el-date-picker :id="id" v-model="model.visitBy" value-format="YYYY-MM-DD" :clearable="false" />
       </FormField>
-      <FormField v-slot="{ id }" field="publishBy" label="公开的期限" required hint="到期先公开已办结的，其余的随后。">
+      <FormField v-slot="{ id }" field="publishBy" label="公开的期限" required hint="到期先公开已办结的结果，其余办结后公开。">
         <el-date-picker :id="id" v-model="model.publishBy" value-format="YYYY-MM-DD" :clearable="false" />
       </FormField>
     </div>
     <details class="joint"><summary>与其他部门联合抽查</summary>
-      <FormField v-slot="{ id }" field="jointObjects" label="共同监管的企业" hint="每行一家：名称或者信用代码，可从表格复制。它们单列一类抽取。">
+      <FormField v-slot="{ id }" field="jointObjects" label="共同监管的企业" hint="每行一家：名称或信用代码，可从表格复制。此类企业单独抽取。">
         <el-input :id="id" v-model="model.jointObjects" type="textarea" :rows="3" />
       </FormField>
-      <FormField v-slot="{ id }" field="jointInspectors" label="其他部门的检查人员" hint="先选部门，再选人员；第一次参加的，输入姓名后点选。每家企业从每个部门抽两人，同一次进门。">
+      <FormField v-slot="{ id }" field="jointInspectors" label="其他部门的检查人员" hint="先选择部门，再选择人员；首次参加的人员请输入姓名后点选。每家企业从各部门分别抽取两人，同时入企检查。">
         <JointPartners :id="id" v-model="model.partners" :earlier="choices.data.value?.partners ?? []" />
       </FormField>
       <FormField v-slot="{ id }" field="jointCount" label="联合抽取（家）"><el-input-number :id="id" v-model="model.counts.joint" :min="1" /></FormField>

@@ -23,7 +23,7 @@ const sumQuotas = (row: Row, of: 'objects' | 'count') => row.quotas.reduce((all,
     :shows="['number', 'quarter', 'state', 'count', 'inspectors', 'valueName', 'valueOn', 'publishBy']"
     :looks="{ valueName: { label: '公开随机数' }, count: { label: '抽取', kind: 'text',
     text: row => `${sumQuotas(row, 'objects')} 家抽 ${sumQuotas(row, 'count')} 家` } }"
-    :empty="{ title: '暂无抽查', detail: '由执法负责人点“准备抽查”。先封存名单，公开随机数公布以后再抽取，结果任何人都能复算。' }">
+    :empty="{ title: '暂无抽查', detail: '由执法负责人点击“准备抽查”。先封存名单，公开随机数公布后再抽取，任何人均可复算结果。' }">
     <template #actions="{ reload }">
       <template v-if="session.may('dispatchTasks')">
         <el-button type="primary" @click="isFormOpen = true">准备抽查</el-button>
@@ -31,8 +31,8 @@ const sumQuotas = (row: Row, of: 'objects' | 'count') => row.quotas.reduce((all,
       </template>
     </template>
     <template v-if="quota.data.value" #above>
-      <p v-if="!quota.data.value.quotas.some(one => Number(one.objects))" class="quota">本辖区还没有可以抽取的企业。</p>
-      <p v-else class="quota">第{{ quota.data.value.quarter }}季度{{ shortfallText ? `还须抽取：${shortfallText}` : '的抽查比例已经达到' }}。</p>
+      <p v-if="!quota.data.value.quotas.some(one => Number(one.objects))" class="quota">本辖区暂无可抽取的企业。</p>
+      <p v-else class="quota">第{{ quota.data.value.quarter }}季度{{ shortfallText ? `还须抽取：${shortfallText}` : '的抽查比例已达到' }}。</p>
     </template>
   </ListPage>
 </template>

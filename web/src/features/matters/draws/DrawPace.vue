@@ -55,7 +55,7 @@ const labelSide = computed(() => (x(todayIndex.value) < 25 ? 'right' : 'left'))
       </p>
       <p v-if="hasForecast && progress.reach !== null" class="reach" :class="{ short: progress.reach < progress.all.total, low: y(progress.reach) > 60 }"
         :style="positionStyle(deadlineIndex, progress.reach)">
-        照现有排期<br><b>{{ progress.reach < progress.all.total ? `只能到 ${progress.reach}` : '能查完' }}</b>
+        照现有排期<br><b>{{ progress.reach < progress.all.total ? `只能到 ${progress.reach}` : '可按期完成' }}</b>
       </p>
       <span v-for="at in dateTicks" :key="at" class="date" :class="{ strong: isRunning && at === todayIndex }" :style="{ left: `${x(at)}%` }">
         {{ isRunning && at === todayIndex ? '今天' : dayText(days[at]!.on) }}

@@ -42,9 +42,9 @@ const countStuck = (now: Progress) => now.causes.filter(one => one.key !== 'Send
 const daysLeft = (now: Progress) => Math.round((toMillis(props.draw.publishBy) - toMillis(now.today)) / DAY)
 
 function describeProgress({ all }: Progress) {
-  if (!isRunning.value) return `${all.total} 家已经查完并公开`
+  if (!isRunning.value) return `${all.total} 家已完成检查并公开`
   if (all.total && all.toDispatch === all.total) return `抽中 ${all.total} 家，尚未派发`
-  if (all.done === all.total) return `${all.total} 家都已检查，${all.total - all.closed} 家尚未办结`
+  if (all.done === all.total) return `${all.total} 家均已检查，${all.total - all.closed} 家尚未办结`
   const lead = all.done - all.expected
   return `抽中 ${all.total} 家，已检查 ${all.done} 家，${lead < 0 ? `落后计划 ${-lead} 家` : lead ? `超前计划 ${lead} 家` : '与计划持平'}`
 }
@@ -62,7 +62,7 @@ function listSteps({ all, calledOff }: Progress) {
 }
 
 async function publishFinished(count: number) {
-  if (!await confirmAction(`已办结的 ${count} 家当即公开，其余的办结一家、公开一家。`, '先公开已办结的')) return
+  if (!await confirmAction(`已办结的 ${count} 家立即公开，其余企业办结一家、公开一家。`, '先公开已办结的')) return
   await perform(() => take(`/api/draws/${id}`, 'publishFinished', props.version), '已公开')
   onChanged()
 }
@@ -74,7 +74,7 @@ async function publishFinished(count: number) {
       <div class="draw-progress">
         <header>
           <div>
-            <h1>{{ describeProgress(data) }}<template v-if="countStuck(data)">；<em>{{ countStuck(data) }} 家要另行安排</em></template></h1>
+            <h1>{{ describeProgress(data) }}<template v-if="countStuck(data)">；<em>{{ countStuck(data) }} 家需另行安排</em></template></h1>
             <p class="hint">
               {{ draw.year }}年第{{ draw.quarter }}季度{{ draw.scope ? `定向抽查（${plainText(draw.scope)}）` : '双随机抽查' }} · {{ draw.number }} · {{ quotaText }}
             </p>
@@ -83,19 +83,19 @@ async function publishFinished(count: number) {
             <p v-if="data.all.done < data.all.total" class="clock">
               <span class="hint">{{ dayText(data.visitBy) }}前查完</span>
               <b :class="!data.workdays.length ? 'bad' : data.all.done < data.all.expected ? 'near' : ''">
-                {{ data.workdays.length ? `剩 ${data.workdays.length} 个工作日` : '已过期限' }}
+                {{ data.workdays.length ? `剩余 ${data.workdays.length} 个工作日` : '已过期限' }}
               </b>
             </p>
             <p class="clock">
               <span class="hint">{{ dayText(draw.publishBy) }}前公开</span>
-              <b>{{ draw.partlyAt ? '已办结的已公开' : daysLeft(data) > 0 ? `剩 ${daysLeft(data)} 天` : '今天到期' }}</b>
+              <b>{{ draw.partlyAt ? '已办结部分已公开' : daysLeft(data) > 0 ? `剩 ${daysLeft(data)} 天` : '今天到期' }}</b>
             </p>
             <CorrectionBar :id="id" />
           </template>
         </header>
         <div class="panels" :class="{ alone: !isManager || !isRunning }">
           <section class="card">
-            <h2>进度与时间 <span class="hint">累计家数，横向是工作日；查完才算，派出不算</span><RouterLink :to="tasksOf(id)">全部任务 ›</RouterLink></h2>
+            <h2>进度与时间 <span class="hint">各工作日累计完成检查家数（不含仅派发的任务）</span><RouterLink :to="tasksOf(id)">全部任务 ›</RouterLink></h2>
             <DrawPace :progress="data" :publish-by="draw.publishBy" />
           </section>
           <section v-if="isManager && isRunning" class="card">
@@ -104,18 +104,18 @@ async function publishFinished(count: number) {
               @sending="now => { isSending = now }" />
           </section>
           <section class="card">
-            <h2>各区县 <span class="hint">竖线是按排期应查到的位置，两段绿色是已查的</span></h2>
+            <h2>各区县 <span class="hint">竖线：按排期应完成数；绿色：已检查数</span></h2>
             <DrawCounties :id="id" :progress="data" @done="onChanged" />
           </section>
           <section v-if="isManager && isRunning" class="card">
-            <h2>各检查组 <span class="hint">还有 {{ data.all.total - data.all.done }} 家没有查完</span></h2>
+            <h2>各检查组 <span class="hint">还有 {{ data.all.total - data.all.done }} 家未完成检查</span></h2>
             <DrawCrews :progress="data" @show="showVisits" />
           </section>
         </div>
         <section class="card">
           <h2>
             {{ isRunning ? '公开前待办事项' : '办理过程' }}
-            <span v-if="isRunning" class="hint">公开前，名单只有派发人、审核人和承办人看得到</span>
+            <span v-if="isRunning" class="hint">公开前，名单仅派发人、审核人和承办人可见</span>
             <button type="button" class="as-link" :class="{ bad: proof.data.value?.right === false }" @click="emit('proof')">
               抽取凭证{{ !proof.data.value ? '' : proof.data.value.right ? '：已复算一致' : '：复算不一致' }} ›
             </button>
@@ -143,7 +143,7 @@ async function publishFinished(count: number) {
   </LoadState>
   <el-dialog v-model="isDialogOpen" :title="`${plainText(shownGroup?.title ?? '')}（${shownGroup?.visits.length} 家）`" width="min(820px, 94vw)" top="5vh"
     append-to-body>
-    <p v-if="shownGroup?.visits.some(one => one.unstaffed)" class="hint">可以指定名录库以外的持证人员，或者请上级机关派人；也可以在任务中改为非现场检查。</p>
+    <p v-if="shownGroup?.visits.some(one => one.unstaffed)" class="hint">可指定名录库以外的持证人员，或请上级机关派人；也可在任务中改为非现场检查。</p>
     <div class="visits"><table class="ruled">
       <thead><tr><th>企业</th><th>区县</th><th>检查人员</th><th>检查日期</th><th>状态</th></tr></thead>
       <tbody><tr v-for="one in shownGroup?.visits" :key="one.id">
@@ -158,7 +158,7 @@ async function publishFinished(count: number) {
           </p>
         </td>
         <td>{{ one.county }}</td>
-        <td>{{ plainText(one.crew.join('、')) || '没有抽到' }}</td><td>{{ one.visitOn ? dayText(one.visitOn) : '未定' }}</td>
+        <td>{{ plainText(one.crew.join('、')) || '未抽到' }}</td><td>{{ one.visitOn ? dayText(one.visitOn) : '未定' }}</td>
         <td><StateTag v-bind="words.TaskState[one.state]" /></td>
       </tr></tbody>
     </table></div>

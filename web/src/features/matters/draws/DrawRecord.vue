@@ -18,7 +18,7 @@ useLive('draws', () => { if (session.may('dispatchTasks')) void drawLists.reload
 <template>
   <WorkflowPage :path="`/api/draws/${id}`" topic="draws" :title="it => it.number" :subtitle="it => `${it.year}年第${it.quarter}季度双随机抽查`"
     :state="it => words.DrawState[it.state]" :due="it => it.publishBy" :beside="['substitute']"
-    :looks="{ annul: { danger: true }, publishFinished: { confirm: '已办结的当即公开，其余的随后。' } }"
+    :looks="{ annul: { danger: true }, publishFinished: { confirm: '已办结的结果立即公开，其余办结后公开。' } }"
     :facts="it => [['抽取', it.quotas.filter(quota => quota.count)
       .map(quota => `${quota.name} ${quota.objects} 家抽 ${quota.count} 家`).join('；')], ['检查人员', `${it.inspectors} 名`], ['定向范围', it.scope],
       ['抽查事项', it.matters.map(matter => matter.name).join('、') || '与对象有关的全部事项'],
@@ -29,13 +29,13 @@ useLive('draws', () => { if (session.may('dispatchTasks')) void drawLists.reload
     <template #default="{ thing }">
       <div class="bar in-row-wide gap-around">
         <el-button v-if="thing.drawnAt && thing.state !== 'voided'" @click="emit('back')">‹ 回到进度</el-button>
-        <a :href="`/public/draws/${id}`" target="_blank" rel="noopener">公众看到的页面</a>
+        <a :href="`/public/draws/${id}`" target="_blank" rel="noopener">公开页面</a>
       </div>
       <details class="gap-below" :open="Boolean(thing.drawnAt)">
         <summary>抽取凭证</summary>
         <p>名单的校验码 <code>{{ thing.poolDigest }}</code></p>
         <p>随机种子的校验码 <code>{{ thing.secretDigest }}</code></p>
-        <p class="hint">两个校验码在封存时已经公开。全部办结后公开名单和随机种子，任何人都能复算抽取和递补的结果。</p>
+        <p class="hint">两个校验码在封存时已公开。全部办结后公开名单和随机种子，任何人均可复算抽取和递补的结果。</p>
       </details>
       <template v-if="drawLists.data.value">
         <table v-if="drawLists.data.value.picks.length" class="picks ruled">
@@ -43,7 +43,7 @@ useLive('draws', () => { if (session.may('dispatchTasks')) void drawLists.reload
           <tbody><tr v-for="pick in drawLists.data.value.picks" :key="pick.taskId">
             <td>{{ pick.place > thing.quotas.reduce((all, quota) => all + quota.count, 0) ? '递补' : pick.place }}</td>
             <td><RouterLink :to="`/${pick.isBody ? 'third-parties' : 'sources'}/${pick.enterpriseId}`">{{ plainText(pick.name) }}</RouterLink></td>
-            <td>{{ plainText(pick.inspectors.join('、')) || '没有抽到' }}</td>
+            <td>{{ plainText(pick.inspectors.join('、')) || '未抽到' }}</td>
             <td>{{ pick.visitOn ? dayText(pick.visitOn) : '未定' }}</td>
             <td><RouterLink :to="`/tasks/${pick.taskId}`">{{ words.TaskState[pick.task].word }}</RouterLink></td><td>{{ pick.result }}</td>
           </tr></tbody>

@@ -22,7 +22,7 @@ function setInspectors(at: number, names: string[]) {
     <NamePicker :id="at ? `${id}-${at}` : id" :model-value="one.department" picks="unit" :aria-label="`第 ${at + 1} 个部门`"
       @update:model-value="name => updatePartner(at, { department: name ?? '' })" />
     <el-select :model-value="one.inspectors" multiple filterable allow-create default-first-option :reserve-keyword="false"
-      :aria-label="`第 ${at + 1} 个部门的检查人员`" placeholder="选择检查人员" no-data-text="第一次参加的，输入姓名后点选"
+      :aria-label="`第 ${at + 1} 个部门的检查人员`" placeholder="选择检查人员" no-data-text="首次参加的人员请输入姓名后点选"
       @update:model-value="(names: string[]) => setInspectors(at, names)" :options="optionsOf(knownInspectors(one.department))" />
     <el-button text @click="partners = partners.filter((_, place) => place !== at)">移除</el-button>
   </div>

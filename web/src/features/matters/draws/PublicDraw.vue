@@ -27,12 +27,12 @@ const isVerified = computed(() => result.value && result.value.pool && result.va
   && matchCount.value === result.value.same.length)
 
 async function loadAndVerify() {
-  if (!globalThis.crypto?.subtle) { fault.value = '当前连接不能在浏览器中计算。请用 https 地址打开本页，或下载文件用核验工具重算。'; return }
+  if (!globalThis.crypto?.subtle) { fault.value = '当前连接无法在浏览器中计算。请用 https 地址打开本页，或下载文件用核验工具重算。'; return }
   try {
     file.value = readDraw(await (await fetch(`/api/public/draws/${id}/file`)).text())
     await recomputeDraw()
   }
-  catch { fault.value = '没有取到抽取文件，请刷新后再试。' }
+  catch { fault.value = '抽取文件加载失败，请刷新后再试。' }
 }
 async function recomputeDraw() {
   if (!file.value || busy.value) return
@@ -50,7 +50,7 @@ const substituteText = computed(() => Object.entries(causes)
 const shortenDigest = (digest: string) => digest.slice(0, 16).replace(/(.{4})(?=.)/g, '$1 ')
 function describeUnvisited(picks: readonly { result: string }[]) {
   const count = picks.filter(pick => pick.result === '没有检查').length
-  return count ? `；${count} 家没有检查，不计入抽查数` : ''
+  return count ? `；${count} 家未检查，不计入抽查数` : ''
 }
 type Share = Record<'objects' | 'count', number | string>
 const sumClasses = (list: readonly Share[], of: keyof Share) => list.reduce((all, one) => all + Number(one[of]), 0)
@@ -62,7 +62,7 @@ const sumClasses = (list: readonly Share[], of: keyof Share) => list.reduce((all
       <div :class="{ two: picks.length }">
         <section>
           <h1 v-if="pending">已公开 {{ picks.length }} 家，其余 {{ pending }} 家办结后公开</h1>
-          <h1 v-else>{{ picks.length ? '抽中谁，您自己算一遍' : draw.state === 'voided' ? '这次抽查已作废' : '名单已经封存，尚未公开' }}</h1>
+          <h1 v-else>{{ picks.length ? '抽取结果验算' : draw.state === 'voided' ? '本次抽查已作废' : '名单已封存，尚未公开' }}</h1>
           <p class="hint">
             {{ plainText(draw.agency) }}{{ draw.year }}年第{{ draw.quarter }}季度，{{ sumClasses(draw.classes, 'objects') }} 家抽 {{ sumClasses(draw.classes,
             'count') }} 家
@@ -75,30 +75,30 @@ const sumClasses = (list: readonly Share[], of: keyof Share) => list.reduce((all
           <p v-if="draw.voidedFor" class="card said">{{ plainText(draw.voidedFor) }}</p>
           <div v-if="draw.publishedAt" class="verdict" :class="{ wrong: result && !isVerified }" role="status">
             <div>
-              <b>{{ fault || (!result ? '正在计算…' : isVerified ? `${picks.length} 家全部对得上` : `${picks.length} 家中只有 ${matchCount} 家对得上`) }}</b>
+              <b>{{ fault || (!result ? '正在计算…' : isVerified ? `${picks.length} 家全部一致` : `${picks.length} 家中仅 ${matchCount} 家一致`) }}</b>
               <p v-if="result" class="hint">
                 {{ !result.pool ? '名单与事先公布的校验码不符' : !result.secret ? '随机种子与事先公布的校验码不符'
-                  : !result.crews ? '递补的人员与算出的不同' : '刚才在您的浏览器里算的' }}
+                  : !result.crews ? '递补的人员与验算结果不一致' : '由您的浏览器即时验算' }}
               </p>
             </div>
-            <button v-if="result" type="button" :disabled="busy" @click="publicValue = draw.value ?? ''; recomputeDraw()">再算一次</button>
+            <button v-if="result" type="button" :disabled="busy" @click="publicValue = draw.value ?? ''; recomputeDraw()">重新验算</button>
           </div>
           <ol>
-            <li><time class="muted">{{ dayText(draw.sealedAt) }}</time><div><b>先封存名单和随机种子</b><p class="hint">只公布校验码，之后改一个字都会露出来</p>
+            <li><time class="muted">{{ dayText(draw.sealedAt) }}</time><div><b>先封存名单和随机种子</b><p class="hint">仅公布校验码，此后任何改动均可发现</p>
               <p v-if="picks.length" class="code">名单 {{ shortenDigest(draw.poolDigest) }}…<br>随机种子 {{ shortenDigest(draw.secretDigest) }}…</p>
               <p v-else class="code">名单 {{ draw.poolDigest }}<br>随机种子 {{ draw.secretDigest }}</p></div></li>
-            <li><time class="muted">{{ draw.valueAt ? shortText(draw.valueAt) : dayText(draw.valueOn) }}</time><div><b>再等一个谁也猜不到的数</b>
+            <li><time class="muted">{{ draw.valueAt ? shortText(draw.valueAt) : dayText(draw.valueOn) }}</time><div><b>等待事先无法预知的公开随机数</b>
               <p class="hint">{{ plainText(draw.valueName) }}{{ draw.publishedAt ? '，改一位试试' : draw.value ? `：${draw.value}` : '' }}</p>
               <form v-if="file" @submit.prevent="recomputeDraw">
-                <input v-model="publicValue" aria-label="公开随机数" autocomplete="off"><button type="submit" :disabled="busy">用它算</button>
+                <input v-model="publicValue" aria-label="公开随机数" autocomplete="off"><button type="submit" :disabled="busy">据此抽取</button>
               </form></div></li>
             <li><time class="muted">{{ dayText(draw.publishedAt ?? draw.publishBy) }}</time><div>
-              <b>{{ draw.publishedAt ? `结束了，全部公开${describeUnvisited(picks)}` : '最迟这天公开已办结的，其余随后' }}</b>
-              <p class="hint">{{ draw.publishedAt ? '名单、随机种子和结果，谁都能重算' : '尚未办结的不公开，免得走漏消息；随机种子随最后一家公开' }}</p>
-              <p v-if="reassigned" class="hint">{{ reassigned }} 家的检查人员中有人工指派的，不全是随机抽取的。</p>
-              <p v-if="substituteText" class="hint">随机递补：{{ substituteText }}。递补的顺序同样能重算</p></div></li>
+              <b>{{ draw.publishedAt ? `抽查结束，全部公开${describeUnvisited(picks)}` : '最迟于该日公开已办结的结果，其余办结后公开' }}</b>
+              <p class="hint">{{ draw.publishedAt ? '任何人均可根据名单和随机种子复算结果' : '为防止泄露检查信息，未办结的企业暂不公开；随机种子随最后一家企业公开' }}</p>
+              <p v-if="reassigned" class="hint">{{ reassigned }} 家企业的部分检查人员为人工指派，非随机抽取。</p>
+              <p v-if="substituteText" class="hint">随机递补：{{ substituteText }}。递补的顺序同样可复算</p></div></li>
           </ol>
-          <p v-if="draw.publishedAt"><a :href="`/api/public/draws/${id}/file`">下载全部材料</a>　<span class="hint">用自己的程序或核验工具 qj-verify 也能重算</span></p>
+          <p v-if="draw.publishedAt"><a :href="`/api/public/draws/${id}/file`">下载全部材料</a>　<span class="hint">也可使用自有程序或核验工具 qj-verify 复算</span></p>
         </section>
         <table v-if="picks.length" class="ruled">
           <thead><tr><th /><th>抽中的企业</th><th v-if="draw.publishedAt">一致</th><th>检查结果</th></tr></thead>

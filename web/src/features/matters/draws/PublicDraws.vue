@@ -14,10 +14,10 @@ function turnPage(by: number) { page.value += by; void load.reload() }
 
 <template>
   <h1>双随机抽查</h1>
-  <p class="hint">检查谁、谁去检查，都由抽取决定。抽取前先公开名单的校验码，查完后公开全部材料，您可以自己重算一遍。</p>
+  <p class="hint">检查对象和检查人员均随机抽取。抽取前公开名单校验码，检查结束后公开全部材料，公众可自行复算。</p>
   <LoadState :load="load">
     <template #default="{ data }">
-      <p v-if="data.items.length === 0" class="card empty">暂无双随机抽查。封存名单后当场在这里公开。</p>
+      <p v-if="data.items.length === 0" class="card empty">暂无双随机抽查。封存名单后当场在此公开。</p>
       <ul v-else class="in-column unmarked gap-above"><li v-for="row in data.items" :key="row.id" class="card">
         <RouterLink :to="`/draws/${row.id}`"><b>{{ row.year }}年第{{ row.quarter }}季度</b> {{ row.number }}</RouterLink>
         <p>{{ row.classes.filter(one => Number(one.objects)).map(one => `${one.name} ${one.objects} 家抽 ${one.count} 家`).join('，') }}</p>

@@ -71,7 +71,7 @@ const listSections = (it: Event) => [
     <template #section-map="{ thing }">
       <RegionMap v-if="mapPoints(thing).length" v-model:selected="selectedPoint" class="map" :region="thing.division.slice(0, 6)" :points="mapPoints(thing)"
         label="事件和监测点位" />
-      <p v-if="thing.points.some(point => point.longitude === null) || !mapPoints(thing).length" class="hint">填写了经纬度的点位才标在图上。</p>
+      <p v-if="thing.points.some(point => point.longitude === null) || !mapPoints(thing).length" class="hint">图上仅标注已填写经纬度的点位。</p>
     </template>
     <template #section-supplies="{ thing }">
       <p v-if="!thing.supplies.length" class="hint">调用物资后，请点击“登记物资”。</p>
@@ -90,12 +90,12 @@ const listSections = (it: Event) => [
     <template #section-assessment="{ thing }"><p class="said written">{{ plainText(thing.assessment ?? '') }}</p></template>
     <template #section-nearby>
       <template v-if="nearby">
-        <p v-if="nearby.supplies.length === 0" class="hint">没有登记应急物资；在企业档案的“应急物资”中登记后显示在这里。</p>
+        <p v-if="nearby.supplies.length === 0" class="hint">未登记应急物资；在企业档案的“应急物资”中登记后在此显示。</p>
         <p v-for="one in nearby.supplies" :key="one.enterpriseId + one.name">
           {{ plainText(one.name) }} {{ one.amount }}　<RouterLink :to="`/sources/${one.enterpriseId}`">{{ plainText(one.enterpriseName) }}</RouterLink>
           <span class="hint"> {{ plainText(one.place) }}{{ one.kilometres === null ? '' : ` ${one.kilometres} 公里` }}</span>
         </p>
-        <p class="hint">执法人员：{{ nearby.people.map(one => one.name).join('、') || '没有可派的人员' }}</p>
+        <p class="hint">执法人员：{{ nearby.people.map(one => one.name).join('、') || '暂无可派的人员' }}</p>
         <p v-if="nearby.neighbours.length"
           class="hint">5 公里内的企业：{{ nearby.neighbours.slice(0, 10).map(one => `${plainText(one.name)}（${one.kilometres} 公里）`).join('、') }}</p>
       </template>

@@ -8,7 +8,7 @@ import ListPage from '@/ui/ListPage.vue'
 <template>
   <ListPage name="emergencies" path="/api/emergencies" by-division :row-path="row => `/emergencies/${row.id}`"
     :shows="['title', 'level', 'state', 'place', 'happenedAt', 'reportedAt']" :looks="{ title: { text: row => (row.drill ? `【演练】${row.title}` : row.title) } }"
-    :empty="{ title: '没有突发环境事件', detail: '接到报告后在这里启动响应：步骤和时限自动列出，监测点位、各轮结果、快报都记在一处。演练用同样的流程，处处标明。' }">
+    :empty="{ title: '暂无突发环境事件', detail: '接到报告后在此启动响应：步骤和时限自动列出，监测点位、各轮结果、快报集中记录。演练采用相同流程，并标注“演练”。' }">
     <template #actions="{ reload }">
       <RequestButton path="/api/emergencies" word="接报或演练" title="启动响应" next="立即开始计时，步骤按级别列出。" permission="standDuty" @done="reload" />
     </template>

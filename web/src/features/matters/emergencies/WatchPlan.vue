@@ -58,7 +58,7 @@ async function openStrike(value: Value) { await refreshVersion(); [wrongValue.va
 </script>
 
 <template>
-  <p v-if="!event.points.length" class="hint">还没有监测方案。“制定监测方案”列出常用的点位，之后逐个调整名称和位置。</p>
+  <p v-if="!event.points.length" class="hint">暂无监测方案。“制定监测方案”列出常用的点位，之后逐个调整名称和位置。</p>
   <div v-else class="wide rolls">
     <table class="ruled">
       <thead><tr><th>点位</th><th>项目和限值</th><th>最新结果</th><th>下次最迟采样</th><th>缺测</th></tr></thead>
@@ -72,22 +72,22 @@ async function openStrike(value: Value) { await refreshVersion(); [wrongValue.va
           <td>
             {{ plainText(row.factor) }} {{ row.limitText }}
             <small v-if="row.limit">{{ plainText(row.limit.basis) }}</small>
-            <small v-else-if="row.place.standard">{{ words.WatchStandard[row.place.standard].word }}没有这一项的限值，请设定参照限值</small>
-            <small v-else>没有选评价标准，请调整点位</small>
+            <small v-else-if="row.place.standard">{{ words.WatchStandard[row.place.standard].word }}无该项限值，请设定参照限值</small>
+            <small v-else>未选择评价标准，请调整点位</small>
           </td>
           <td v-if="row.last">
             <b :class="{ over: row.last.over }">{{ plainText(row.last.value) }}</b> {{ plainText(row.last.unit) }}
             <StateTag v-bind="verdict(row.last)" /> {{ describeExcess(row.last) }}
             <small>{{ shortText(row.last.at) }}{{ row.good > 1 ? `，连续 ${row.good} 次达标` : '' }}</small>
           </td>
-          <td v-else class="hint">还没有</td>
+          <td v-else class="hint">暂无</td>
           <td><DeadlineTag v-if="row.dueAt" :due="row.dueAt" /><span v-else class="hint">{{ row.place.stopped ? '已停止' : '未安排' }}</span></td>
           <td :class="{ over: row.missed }">{{ row.missed ? `${row.missed} 次` : '无' }}</td>
         </tr>
       </tbody>
     </table>
     <p v-if="event.state === 'responding' && rows.length && rows.every(row => row.settled)" role="status">
-      <StateTag word="可建议终止应急监测" tone="good" /> 全部点位已连续达标（HJ 589-2021 第10章），经应急指挥机构批准后可以终止。
+      <StateTag word="可建议终止应急监测" tone="good" /> 全部点位已连续达标（HJ 589-2021 第10章），经应急指挥机构批准后可终止。
     </p>
   </div>
   <section v-for="chart in charts" :key="chart.title">
@@ -95,7 +95,7 @@ async function openStrike(value: Value) { await refreshVersion(); [wrongValue.va
     <SeriesChart :series="chart.series" :limits="chart.limits" :height="240" :label="`${chart.title}各点位的变化`" />
   </section>
   <template v-if="rounds.length">
-    <h3 class="subheading">各轮结果 <small v-if="isEditable">数值错的，按原轮次重新录入；点位、项目错的，点数值撤销</small></h3>
+    <h3 class="subheading">各轮结果 <small v-if="isEditable">如数值有误，请按原轮次重新录入；如点位或项目有误，请点击数值撤销</small></h3>
     <div class="wide rolls">
       <table class="ruled">
         <thead><tr><th>点位和项目</th><th v-for="[round, taken] in rounds" :key="round">第 {{ round }} 轮<small>{{ shortText(taken) }}</small></th></tr></thead>
@@ -112,7 +112,7 @@ async function openStrike(value: Value) { await refreshVersion(); [wrongValue.va
       </table>
     </div>
   </template>
-  <RequestForm v-model:open="isAdjustOpen" :path="`${at}/adjust`" title="调整点位" verb="保存" next="这个点位已有的结果按新的标准重新评价。" :initial="{ ...place }"
+  <RequestForm v-model:open="isAdjustOpen" :path="`${at}/adjust`" title="调整点位" verb="保存" next="该点位已有的结果按新的标准重新评价。" :initial="{ ...place }"
     :extra-body="{ version, point: place?.name }" @done="emit('changed')" @stale="refreshVersion" />
   <RequestForm v-model:open="isStrikeOpen" :path="`${at}/strike`"
     :title="`撤销结果：${wrongValue?.point ?? ''} ${wrongValue?.factor ?? ''} ${wrongValue?.value ?? ''}`" verb="撤销"

@@ -24,7 +24,7 @@ watch(() => model.value.formId, (_, before) => { if (before) model.value.answers
 
 async function save() {
   await call('POST', '/api/self-audits/own', { ...model.value, mendBy: problemCount.value ? model.value.mendBy : null, enterpriseId: null })
-  showSuccess(problemCount.value ? `已提交，${problemCount.value} 个问题等待整改` : '已提交，没有发现问题')
+  showSuccess(problemCount.value ? `已提交，${problemCount.value} 个问题等待整改` : '已提交，未发现问题')
   await router.push('/self-audits')
   await page.close()
 }
@@ -40,7 +40,7 @@ async function save() {
             <el-select :id="id" v-model="model.formId"><el-option v-for="one in data" :key="one.id" :value="one.id" :label="one.title" /></el-select>
           </FormField>
           <FormFields v-if="form" v-model="model.answers" :form="form" />
-          <FormField v-if="problemCount" v-slot="{ id }" field="mendBy" label="整改期限" required hint="到期没有登记整改的会提醒。">
+          <FormField v-if="problemCount" v-slot="{ id }" field="mendBy" label="整改期限" required hint="到期未登记整改时，系统将发出提醒。">
             <el-date-picker :id="id" v-model="model.mendBy" value-format="YYYY-MM-DD" :clearable="false" />
           </FormField>
         </FormPage>

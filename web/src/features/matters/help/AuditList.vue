@@ -11,8 +11,8 @@ const countRectified = (row: Row) => row.problems.filter(one => one.mended).leng
 
 <template>
   <ListPage name="self-audits" path="/api/self-audits" by-division :row-path="row => `/self-audits/${row.id}`"
-    :looks="{ problems: { text: row => (row.problems.length ? `${row.problems.length} 个，已整改 ${countRectified(row)} 个` : '没有发现') } }"
-    :empty="{ title: '暂无自查', detail: '企业按自查表逐项核对，发现的问题自己整改并登记结果。' }">
+    :looks="{ problems: { text: row => (row.problems.length ? `${row.problems.length} 个，已整改 ${countRectified(row)} 个` : '未发现') } }"
+    :empty="{ title: '暂无自查', detail: '企业按自查表逐项核对，发现的问题自行整改并登记结果。' }">
     <template #actions>
       <RouterLink v-if="session.may('answerOrders')" to="/self-audits/new" custom><template #default="{ navigate }">
         <el-button type="primary" @click="navigate()">填写自查表</el-button>

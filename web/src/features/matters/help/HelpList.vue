@@ -7,9 +7,9 @@ import ListPage from '@/ui/ListPage.vue'
 
 <template>
   <ListPage name="help-requests" path="/api/help-requests" by-division :row-path="row => `/help-requests/${row.id}`"
-    :empty="{ title: '暂无咨询', detail: '企业有不清楚的要求，可以在这里提问，或者预约工作人员上门帮扶；5 个工作日内答复。' }">
+    :empty="{ title: '暂无咨询', detail: '企业如对环保要求有疑问，可在此咨询或预约上门帮扶，5 个工作日内答复。' }">
     <template #actions="{ reload }">
-      <RequestButton path="/api/help-requests/own" word="提出咨询" title="提出咨询或者预约帮扶" next="生态环境部门 5 个工作日内答复或者约定上门日期。" permission="answerOrders"
+      <RequestButton path="/api/help-requests/own" word="提出咨询" title="提出咨询或预约帮扶" next="生态环境部门 5 个工作日内答复或约定上门日期。" permission="answerOrders"
         @done="reload" />
     </template>
   </ListPage>

@@ -13,7 +13,7 @@ const id = String(useRoute().params.id)
   <WorkflowPage :path="`/api/lessons/${id}`" topic="lessons" :title="it => it.title" :subtitle="it => it.enterpriseName"
     :state="it => words.LessonState[it.state]"
     :due="it => it.dueAt" :facts="it => [['发布人', it.publishedBy], ['发布时间', shortText(it.publishedAt)],
-      ['已学人员', it.readers.map(reader => `${plainText(reader.name)}（${shortText(reader.at)}）`).join('、') || '还没有']]">
+      ['已学人员', it.readers.map(reader => `${plainText(reader.name)}（${shortText(reader.at)}）`).join('、') || '暂无']]">
     <template #default="{ thing }">
       <p class="said written">{{ plainText(thing.text) }}</p>
       <p v-if="thing.fileIds.length">附件：<FileLinks :ids="thing.fileIds" /></p>

@@ -20,9 +20,9 @@ const showCount = (answer: unknown) => showSuccess(`已发给 ${(answer as { ent
 
 <template>
   <ListPage name="lessons" path="/api/lessons" by-division :row-path="row => `/lessons/${row.id}`"
-    :looks="{ readers: { text: row => row.readers.map(reader => reader.name).join('、') } }" :empty="{ title: '暂无培训', detail: '生态环境部门发布的学习内容在这里，企业人员读完后确认。' }">
+    :looks="{ readers: { text: row => row.readers.map(reader => reader.name).join('、') } }" :empty="{ title: '暂无培训', detail: '在此查看生态环境部门发布的学习内容，企业人员阅读后确认。' }">
     <template #actions="{ reload }">
-      <RequestButton path="/api/lessons" word="发布培训" verb="发布" permission="checkOrders" next="进入这些企业的待办，读完后由本人确认。"
+      <RequestButton path="/api/lessons" word="发布培训" verb="发布" permission="checkOrders" next="列入所选企业的待办，阅读后由本人确认。"
         :initial="() => ({ dueOn: today(14) })" :overrides="overrides" :order="['title', 'text', 'fileIds', 'industries', 'label']"
         @open="loadIndustries(); loadLabels()" @done="answer => { showCount(answer); reload() }" />
     </template>

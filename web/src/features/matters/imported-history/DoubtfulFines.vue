@@ -13,7 +13,7 @@ defineExpose({ reload: () => doubtfulFines.reload() })
 
 <template>
   <section v-if="doubtfulFines.data.value?.length" class="notice" aria-label="罚款金额可能有误的处罚决定">
-    <p><b>{{ doubtfulFines.data.value.length }} 件以前导入的处罚决定，罚款金额可能有误，系统没有改动。</b>请对照决定书逐件更正；保存时按处罚内容重新核对金额。</p>
+    <p><b>{{ doubtfulFines.data.value.length }} 件以前导入的处罚决定，罚款金额可能有误，系统未作改动。</b>请对照决定书逐件更正；保存时按处罚内容重新核对金额。</p>
     <ul>
       <li v-for="one in doubtfulFines.data.value" :key="one.id">
         <span class="said">

@@ -31,7 +31,7 @@ function onCorrected() {
       <button v-if="filledCells.length && !whole" type="button" class="as-link" @click="isExpanded = !isExpanded">{{ isExpanded ? '收起' : '导入的内容' }}</button>
       <span v-if="pastRecord.data.value?.mayChange && !pastRecord.data.value.blocked" class="acts at-end">
         <el-button size="small" @click="isCorrecting = true">更正</el-button>
-        <RequestButton :path="`/api/past/${id}/remove`" word="撤回" size="small" next="撤回后不再出现在档案和统计里，可以重新导入。" @done="$router.replace('/past')" />
+        <RequestButton :path="`/api/past/${id}/remove`" word="撤回" size="small" next="撤回后不再出现在档案和统计中，可重新导入。" @done="$router.replace('/past')" />
       </span>
     </div>
     <dl v-if="isExpanded">

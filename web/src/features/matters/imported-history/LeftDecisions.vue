@@ -10,7 +10,7 @@ const leftovers = useLoad(() => get('/api/old-decisions/left'))
 
 <template>
   <section v-if="leftovers.data.value?.length" class="notice" aria-label="没有归入案件的处罚决定">
-    <p><b>{{ leftovers.data.value.length }} 件以前导入的处罚决定在升级时没有归入案件，不计入违法次数和统计。</b>请按原因改正后重新导入，再删除这里的记录。</p>
+    <p><b>{{ leftovers.data.value.length }} 件以前导入的处罚决定在升级时未归入案件，不计入违法次数和统计。</b>请按原因改正后重新导入，再删除此处的记录。</p>
     <ul>
       <li v-for="one in leftovers.data.value" :key="one.id">
         <span class="said">

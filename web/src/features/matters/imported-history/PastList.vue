@@ -23,7 +23,7 @@ const doubtful = ref<{ reload: () => unknown }>()
       <template v-if="row.kind === 'decision' || session.may('dispatchTasks')">
         <el-button size="small" @click="correctingId = row.id">更正</el-button>
         <RequestButton :path="`/api/past/${row.id}/remove`" word="撤回" :title="`撤回 ${row.number}`" size="small" @done="reload(); doubtful?.reload()"
-          next="撤回后不再出现在档案和统计里，可以重新导入。" />
+          next="撤回后不再出现在档案和统计中，可重新导入。" />
       </template>
     </template>
     <template #above><LeftDecisions /><DoubtfulFines ref="doubtful" @correct="id => { correctingId = id }" /></template>

@@ -18,7 +18,7 @@ const unusedQuestions = computed(() => bank.value?.questions.filter(one => !prop
 
 <template>
   <details class="banks" :open="!!causes && banks[0]?.pointedTo">
-    <summary>从询问提纲中选问题</summary>
+    <summary>从询问提纲中选择问题</summary>
     <LoadState :load="load">
       <div class="picker">
         <el-select :model-value="bank?.id" aria-label="询问提纲" @update:model-value="(id: string) => { chosenBankId = id }">
@@ -27,7 +27,7 @@ const unusedQuestions = computed(() => bank.value?.questions.filter(one => !prop
         </el-select>
         <button v-for="one in unusedQuestions" :key="one" type="button" class="as-link" @click="emit('take', [one])">{{ one }}</button>
         <el-button v-if="unusedQuestions.length" @click="emit('take', unusedQuestions)">全部加入（{{ unusedQuestions.length }} 问）</el-button>
-        <p v-else class="hint">这份提纲的问题都已加入。</p>
+        <p v-else class="hint">该提纲的问题都已加入。</p>
       </div>
     </LoadState>
   </details>

@@ -33,7 +33,7 @@ function setHeadAsContact() {
 }
 const locationText = computed(() => {
   const { latitude, longitude, accuracy } = content.value
-  if (!latitude) return '设备没有给出位置'
+  if (!latitude) return '设备未提供位置'
   const accuracyMetres = accuracy ?? 0
   return `设备定位 ${longitude?.toFixed(5)}, ${latitude.toFixed(5)}，精度 ${Math.round(accuracyMetres)} 米${accuracyMetres > 50 ? '（偏低）' : ''}`
 })
@@ -56,21 +56,21 @@ const locationText = computed(() => {
     </FormField>
     <FormField v-slot="{ id }" field="content.noticeHandedAt" label="送达检查通知书的时间" hint="记入笔录，对方在笔录上签名即为签收。">
       <NowPicker :id="id" :model-value="content.noticeHandedAt ?? null" verb="已交通知书" @update:model-value="at => { content.noticeHandedAt = at ?? null }" />
-      <p v-if="content.noticeHandedAt"><el-button link @click="content.noticeHandedAt = null">点错了，没有交</el-button></p>
+      <p v-if="content.noticeHandedAt"><el-button link @click="content.noticeHandedAt = null">撤销（未送达）</el-button></p>
     </FormField>
   </div>
   <div class="block">
     <h3>二、告知权利义务</h3>
     <blockquote>{{ rightsText }}</blockquote>
     <FormField v-slot="{ id }" field="content.rightsReadAt" label="宣读时间" required><NowPicker :id="id" v-model="content.rightsReadAt" verb="已宣读" /></FormField>
-    <FormField v-slot="{ id }" field="content.partyConfirmed" label="当事人是否确认看过证件、听清权利义务" required>
-      <el-radio-group aria-label="当事人是否确认看过证件、听清权利义务" :id="id" :model-value="content.partyConfirmed ?? undefined"
+    <FormField v-slot="{ id }" field="content.partyConfirmed" label="当事人是否确认已查看证件、知悉权利义务" required>
+      <el-radio-group aria-label="当事人是否确认已查看证件、知悉权利义务" :id="id" :model-value="content.partyConfirmed ?? undefined"
         @update:model-value="yes => { content.partyConfirmed = yes === true }" size="large">
         <el-radio-button :value="true">已确认</el-radio-button>
-        <el-radio-button :value="false">没有确认</el-radio-button>
+        <el-radio-button :value="false">未确认</el-radio-button>
       </el-radio-group>
     </FormField>
-    <FormField v-if="content.partyConfirmed === false" v-slot="{ id }" field="content.confirmationNote" label="没有确认的情况" required>
+    <FormField v-if="content.partyConfirmed === false" v-slot="{ id }" field="content.confirmationNote" label="未确认的情况" required>
       <el-input :id="id" v-model="content.confirmationNote" type="textarea" :rows="2" />
     </FormField>
     <el-checkbox v-model="content.withdrawalAsked" size="large" label="当事人申请执法人员回避" />
@@ -80,8 +80,8 @@ const locationText = computed(() => {
   </div>
   <div class="block">
     <h3>三、被检查人</h3>
-    <p class="hint">有档案的已经带入，与现场不符的请改正。这里填一次，立案和以后的文书都用它。</p>
-    <FormField v-slot="{ id }" field="content.partyForm" label="类别" :hint="words?.what ?? '请对照营业执照或者身份证选定。'">
+    <p class="hint">已自动带入档案信息，如与现场不符请更正。立案及后续文书均使用此处信息。</p>
+    <FormField v-slot="{ id }" field="content.partyForm" label="类别" :hint="words?.what ?? '请对照营业执照或身份证选定。'">
       <el-radio-group :id="id" :model-value="content.partyForm ?? undefined" aria-label="当事人类别" @update:model-value="choosePartyForm($event as PartyForm)">
         <el-radio-button v-for="(one, form) in partyWords" :key="form" :value="form">{{ one.word }}</el-radio-button>
       </el-radio-group>
@@ -100,7 +100,7 @@ const locationText = computed(() => {
     </FormField>
     <FormField v-slot="{ id }" field="content.partyAddress" :label="words?.address ?? '地址'"><el-input :id="id" v-model="content.partyAddress" /></FormField>
     <p v-if="headName && headName !== content.siteContact"><el-button link type="primary"
-      @click="setHeadAsContact">在场的就是{{ plainText(headName) }}</el-button></p>
+      @click="setHeadAsContact">在场人即{{ plainText(headName) }}</el-button></p>
     <FormField v-slot="{ id }" field="content.siteContact" label="现场负责人" required>
       <el-input :id="id" v-model="content.siteContact" @change="onContactRenamed" />
     </FormField>

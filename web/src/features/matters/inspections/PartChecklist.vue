@@ -16,7 +16,7 @@ const answeredCount = computed(() => questions.value.filter(one => one.answer?.a
 
 <template>
   <template v-if="file.checklist">
-    <p class="hint">{{ file.checklist.title }} 第 {{ file.checklist.version }} 版 · 已答 {{ answeredCount }} / {{ questions.length }}；本笔录固定使用这一版。</p>
+    <p class="hint">{{ file.checklist.title }} 第 {{ file.checklist.version }} 版 · 已答 {{ answeredCount }} / {{ questions.length }}；本笔录固定使用该版本。</p>
     <FormFields v-model="content.answers" :form="file.checklist" :photos="countPhotos" offers-facts @photo="emit('photo')" />
   </template>
 </template>

@@ -64,7 +64,7 @@ function markNothingFound() {
     <el-input :id="id" v-model="content.measures" type="textarea" :autosize="{ minRows: 2 }" placeholder="例如：责令立即改正，建议立案" />
   </FormField>
   <FormField v-slot="{ id }" field="content.sampling" label="采样及拍摄情况" required>
-    <el-input :id="id" v-model="content.sampling" type="textarea" :autosize="{ minRows: 2 }" placeholder="点位、样品编号、拍摄内容；没有采样的写“未采样”" />
+    <el-input :id="id" v-model="content.sampling" type="textarea" :autosize="{ minRows: 2 }" placeholder="点位、样品编号、拍摄内容；如未采样，填写“未采样”" />
   </FormField>
   <FormField v-slot="{ id }" field="content.other" label="其他">
     <el-input :id="id" v-model="content.other" type="textarea" :autosize="{ minRows: 2 }" />

@@ -26,7 +26,7 @@ const addInterview = () =>
 </script>
 
 <template>
-  <p v-if="!content.interviews.length" class="hint">没有询问的可跳过。询问应当个别进行。</p>
+  <p v-if="!content.interviews.length" class="hint">如未询问，可跳过。询问应当个别进行。</p>
   <section v-for="(talk, at) in content.interviews" :key="at" class="talk">
     <header><h3>第 {{ at + 1 }} 份询问</h3><button type="button" class="as-link" @click="content.interviews.splice(at, 1)">删除</button></header>
     <FormField v-slot="{ id }" :field="`interviews.${at}`" label="被询问人" required><el-input :id="id" v-model="talk.person" /></FormField>
@@ -40,7 +40,7 @@ const addInterview = () =>
       <el-input v-model="row.answered" type="textarea" autosize :aria-label="`答 ${index + 1}`" placeholder="答" />
       <button type="button" class="as-link" @click="talk.rows.splice(index, 1)">删除此问</button>
     </div>
-    <el-button size="large" @click="talk.rows.push({ asked: '', answered: '' })">加一问</el-button>
+    <el-button size="large" @click="talk.rows.push({ asked: '', answered: '' })">添加问题</el-button>
     <BankPicker :form="file.checklist" :answers="content.answers" :taken="talk.rows.map(row => row.asked)"
       @take="questions => talk.rows.push(...questions.map(asked => ({ asked, answered: '' })))" />
     <FormField v-slot="{ id }" field="to" label="结束" required><NowPicker :id="id" v-model="talk.to" verb="询问结束" /></FormField>

@@ -76,7 +76,7 @@ const addMeasurement = () => content.value.measurements.push({ point: '', item: 
   <p v-if="fault" class="fault box-refused" role="alert">{{ fault }}</p>
   <div v-if="pendingPhoto" class="adding">
     <img v-if="/^image\/(jpeg|png|webp)$/.test(pendingPhoto.stored.type)" :src="`/api/files/${pendingPhoto.stored.id}`" alt="刚拍的照片">
-    <p v-else>{{ plainText(pendingPhoto.stored.name) }} 已上传，加入笔录后可以查看。</p>
+    <p v-else>{{ plainText(pendingPhoto.stored.name) }} 已上传，加入笔录后可查看。</p>
     <FormField v-slot="{ id }" field="subject" label="拍摄对象" required><el-input :id="id" v-model="caption.subject" placeholder="例如：窑尾脱硫喷淋泵" /></FormField>
     <FormField v-slot="{ id }" field="proves" label="证明内容" required><el-input :id="id" v-model="caption.proves" placeholder="例如：检查时喷淋泵停运" /></FormField>
     <FormField v-slot="{ id }" field="place" label="拍摄地点"><el-input :id="id" v-model="caption.place" /></FormField>
@@ -88,14 +88,14 @@ const addMeasurement = () => content.value.measurements.push({ point: '', item: 
     <p class="hint">
       拍摄时间 <DateTimeText :value="pendingPhoto.at" />，<template
       v-if="pendingPhoto.place.accuracy !== null">定位精度 {{ Math.round(pendingPhoto.place.accuracy) }} 米</template>
-      <template v-else>没有定位</template>；原件摘要 {{ pendingPhoto.stored.sha256.slice(0, 16) }}…
+      <template v-else>没有定位</template>；原件校验值 {{ pendingPhoto.stored.sha256.slice(0, 16) }}…
     </p>
     <div class="row in-row">
       <el-button type="primary" size="large" :loading="busy" :disabled="!caption.subject.trim() || !caption.proves.trim()" @click="addPhoto">加入笔录</el-button>
-      <el-button size="large" @click="pendingPhoto = undefined">不用这张</el-button>
+      <el-button size="large" @click="pendingPhoto = undefined">移除照片</el-button>
     </div>
   </div>
-  <p v-if="!file.photos.length && !pendingPhoto" class="hint">暂无照片。每张照片须写明拍摄对象和证明内容，系统记下时间、地点、拍摄人和原件摘要。</p>
+  <p v-if="!file.photos.length && !pendingPhoto" class="hint">暂无照片。每张照片须填写拍摄对象和证明内容，系统记录时间、地点、拍摄人和原件校验值。</p>
   <ul class="photos unmarked">
     <li v-for="photo in file.photos" :key="photo.id">
       <PhotoOrFilm :photo="photo" />
@@ -107,7 +107,7 @@ const addMeasurement = () => content.value.measurements.push({ point: '', item: 
   <h3>现场测量</h3>
   <ReadingFields v-for="(_, at) in content.measurements" :key="at" v-model="content.measurements[at]!" :record="file.id"
     @remove="content.measurements.splice(at, 1)" />
-  <el-button size="large" @click="addMeasurement">加一行测量值</el-button>
+  <el-button size="large" @click="addMeasurement">添加测量值</el-button>
   <h3>执法记录仪和无人机</h3>
   <RecordingPanel :record="file.id" />
 </template>

@@ -85,7 +85,7 @@ async function seal() {
 </script>
 
 <template>
-  <FormField v-slot="{ id }" field="endedAt" label="检查结束时间" required hint="填写后请当事人阅读全文，再签名；签名后再改内容，签名失效。">
+  <FormField v-slot="{ id }" field="endedAt" label="检查结束时间" required hint="填写后请当事人阅读全文，再签名；签名后如修改内容，签名将失效。">
     <NowPicker :id="id" v-model="endedAt" verb="检查结束" />
   </FormField>
   <el-button size="large" class="whole" :loading="isTextLoading" @click="openFullText">阅读全文</el-button>
@@ -151,7 +151,7 @@ async function seal() {
     {{ held }}。<button type="button" class="as-link" @click="emit('go', 'photos')">去{{ partTitle('photos') }}</button>
   </p>
   <p v-if="!canSeal" class="hint">
-    {{ contentFaults.length ? '补齐上面各项并完成签名后可以封存。' : '签名齐全后可以封存。' }}<template v-if="unsignedNames">被询问人{{ unsignedNames }}须签名，或者记录拒签。</template>
+    {{ contentFaults.length ? '补齐以上各项并完成签名后可封存。' : '签名齐全后可封存。' }}<template v-if="unsignedNames">被询问人{{ unsignedNames }}须签名，或记录拒签。</template>
   </p>
 </template>
 

@@ -20,7 +20,7 @@ function onImageError() {
 <template>
   <MediaPlayer v-if="playsAsVideo" :id="photo.fileId" :name="photo.name" />
   <template v-else>
-    <p v-if="isUndecodable" class="hint" role="status">服务器不能解码这种照片，没有预览。原件已完整保存，请下载后查看。</p>
+    <p v-if="isUndecodable" class="hint" role="status">服务器无法解码该格式的照片，无法预览。原件已完整保存，请下载后查看。</p>
     <a v-else :href="`/api/files/${photo.shownFileId}`" target="_blank">
       <img :src="`/api/files/${photo.shownFileId}`" :alt="photo.subject" loading="lazy" @error="onImageError">
     </a>

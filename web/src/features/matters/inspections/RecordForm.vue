@@ -64,7 +64,7 @@ function goToPart(key: string) {
         <CodeLink :code="record.problem.value.code" />
       </p>
       <el-button v-if="record.problem.value.changedByOther" size="small" @click="record.again(true)">读取最新内容（放弃我未保存的改动）</el-button>
-      <el-button v-else size="small" @click="record.settle()">再保存一次</el-button>
+      <el-button v-else size="small" @click="record.settle()">重新保存</el-button>
     </div>
     <nav class="parts" aria-label="笔录各部分">
       <button v-for="one in visibleParts" :key="one.key" type="button" :aria-current="one.key === part ? 'step' : undefined" @click="goToPart(one.key)">

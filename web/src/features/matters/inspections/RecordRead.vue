@@ -74,7 +74,7 @@ function runAction(key: string) {
     :progress="progress" :time-line="historyOf(file.steps)" @act="runAction"
     :sections="[
       { key: 'head', title: '检查与告知' },
-      ...file.onPhone ? [{ key: 'phones', title: '手机传来的' }] : [],
+      ...file.onPhone ? [{ key: 'phones', title: '手机端上传' }] : [],
       { key: 'facts', title: '现场情况' },
       { key: 'checklist', title: '检查清单', count: answers.length },
       { key: 'photos', title: '拍摄与测量', count: file.photos.length },
@@ -82,7 +82,7 @@ function runAction(key: string) {
       { key: 'interviews', title: '询问', count: c.interviews.length },
       { key: 'signatures', title: '签名与封存' },
       { key: 'amendments', title: '补正', count: file.amendments.length },
-      ...file.byPhone && !file.onPhone ? [{ key: 'phones', title: '手机传来的' }] : []
+      ...file.byPhone && !file.onPhone ? [{ key: 'phones', title: '手机端上传' }] : []
     ]">
     <template #head>
       <StateTag v-if="c.found !== null" :word="c.found ? '发现违法行为' : '未发现违法行为'" :tone="c.found ? 'bad' : 'good'" />
@@ -107,7 +107,7 @@ function runAction(key: string) {
     <template #section-facts>
       <div v-for="[title, part] in factSections" :key="title" class="said">
         <h3>{{ title }}</h3><p>{{ plainText(c[part]) }}</p>
-        <p v-if="c.drafted?.[part]" class="hint">改写之前，由答题写成的是：{{ plainText(c.drafted[part]) }}</p>
+        <p v-if="c.drafted?.[part]" class="hint">改写前根据答题生成的内容：{{ plainText(c.drafted[part]) }}</p>
       </div>
       <SealedSamples v-if="c.samples?.length" :record="file" :samples="c.samples" />
       <p v-if="c.putRight?.length" class="said">当场改正 {{ c.putRight.length }} 项：{{ plainText(c.putRight.map(one => one.what).join('；')) }}</p>
@@ -116,9 +116,9 @@ function runAction(key: string) {
       <MeasurementTable v-if="file.state === 'sealed' && (c.measurements?.length || c.samples?.length)" :inspection-id="file.id" />
     </template>
     <template #section-checklist>
-      <p v-if="!file.checklist" class="hint">这个行业没有检查清单。</p>
+      <p v-if="!file.checklist" class="hint">该行业暂无检查清单。</p>
       <template v-else>
-        <p class="hint">{{ file.checklist.title }} 第 {{ file.checklist.version }} 版（摘要 {{ file.checklistSha256?.slice(0, 16) }}…）</p>
+        <p class="hint">{{ file.checklist.title }} 第 {{ file.checklist.version }} 版（校验值 {{ file.checklistSha256?.slice(0, 16) }}…）</p>
         <el-table :data="answers" size="small">
           <TableColumn v-slot="{ row }" :of="answers" label="检查项" min-width="260">{{ row.question.question }}</TableColumn>
           <TableColumn v-slot="{ row }" :of="answers" label="结果" width="180">{{ plainText(saidText(row)) }}</TableColumn>
@@ -127,7 +127,7 @@ function runAction(key: string) {
       </template>
     </template>
     <template #section-photos>
-      <p v-if="!file.photos.length" class="hint">没有照片。</p>
+      <p v-if="!file.photos.length" class="hint">暂无照片。</p>
       <ul class="photos">
         <li v-for="photo in file.photos" :key="photo.id">
           <PhotoOrFilm :photo="photo" />
@@ -147,7 +147,7 @@ function runAction(key: string) {
     </template>
     <template #section-recordings><RecordingPanel :record="file.id" /><CallClips :task-id="file.taskId" /></template>
     <template #section-interviews>
-      <p v-if="!c.interviews.length" class="hint">没有询问。</p>
+      <p v-if="!c.interviews.length" class="hint">暂无询问。</p>
       <div v-for="(talk, at) in c.interviews" :key="at" class="said">
         <h3>{{ plainText(talk.person) }}（{{ plainText(talk.duty) }}）</h3>
         <p v-for="(row, index) in talk.rows" :key="index">问：{{ plainText(row.asked) }}<br>答：{{ plainText(row.answered) }}</p>
@@ -166,16 +166,16 @@ function runAction(key: string) {
         </li>
       </ul>
       <p v-if="file.sha256" class="hint digest">
-        封存于 <DateTimeText :value="file.sealedAt" />，笔录摘要（SHA-256）<span class="code">{{ file.sha256 }}</span>，已进入存证日志。
+        封存于 <DateTimeText :value="file.sealedAt" />，笔录校验值（SHA-256）<span class="code">{{ file.sha256 }}</span>，已进入存证日志。
       </p>
     </template>
     <template #section-amendments>
-      <p v-if="!file.amendments.length" class="hint">没有补正。封存后的更正在这里另记，原笔录不变。</p>
+      <p v-if="!file.amendments.length" class="hint">暂无补正。封存后的更正在此另行记录，原笔录不变。</p>
       <div v-for="one in file.amendments" :key="one.ordinal" class="said">
         <h3>第 {{ one.ordinal }} 次补正 · {{ plainText(one.byName) }} · <DateTimeText :value="one.at" /></h3>
         <p>{{ plainText(one.text) }}</p>
         <p class="hint">
-          理由：{{ plainText(one.reason) }} · 摘要
+          理由：{{ plainText(one.reason) }} · 校验值
           {{ one.sha256.slice(0, 16) }}…<template v-if="one.paperId"> · <RouterLink :to="`/papers/${one.paperId}`">补正书</RouterLink></template>
         </p>
       </div>

@@ -10,7 +10,7 @@ const refusal = reactive({ reason: '', witness: '' })
 
 <template>
   <FormField v-slot="{ id }" field="reason" label="拒绝签名的情况" required><el-input :id="id" v-model="refusal.reason" type="textarea" :rows="2" /></FormField>
-  <FormField v-slot="{ id }" field="witness" label="见证人" required hint="没有见证人的，写明录像情况。"><el-input :id="id" v-model="refusal.witness" /></FormField>
+  <FormField v-slot="{ id }" field="witness" label="见证人" required hint="如无见证人，请填写录像情况。"><el-input :id="id" v-model="refusal.witness" /></FormField>
   <div>
     <el-button type="primary" size="large" :loading="busy" :disabled="!refusal.reason.trim() || !refusal.witness.trim()" @click="emit('noted', refusal)">
       记录拒签

@@ -14,6 +14,6 @@ useLive('equipment', () => void reload())
 </script>
 
 <template>
-  <p v-if="problem" class="hint">没能核对仪器的检定：{{ problem.title }}</p>
+  <p v-if="problem" class="hint">仪器检定情况核对失败：{{ problem.title }}</p>
   <UnfitValues v-else-if="data" :values="data" :named="named" />
 </template>

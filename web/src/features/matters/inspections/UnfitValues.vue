@@ -8,7 +8,7 @@ defineProps<{ values: readonly Schemas['UnfitValue'][], /** Each names its recor
 
 <template>
   <div v-if="values.length" class="unfit box-refused" role="note">
-    <b class="fault">{{ values.length }} 个现场测量值不能作为证据：测量当天仪器没有有效的检定</b>
+    <b class="fault">{{ values.length }} 个现场测量值不能作为证据：测量当天仪器无有效检定</b>
     <p v-for="({ value, instrumentNumber, why, path }, at) in values" :key="at">
       <template v-if="named"><RouterLink :to="`/inspections/${value.recordId}`">{{ value.recordNumber }}</RouterLink> {{ plainText(value.target) }}，</template>
       {{ plainText(value.words) }}（{{ shortText(value.at) }}）。仪器

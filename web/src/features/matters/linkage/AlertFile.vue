@@ -19,7 +19,7 @@ const elementOf = (code: string | null) => (code ? (words.AlertElement as Record
   <WorkflowPage :path="`/api/alert-modes/${id}`" topic="alert-modes" :title="it => it.title" :state="it => words.AlertState[it.state]"
     :facts="it => [['环境要素', elementOf(it.element)], ['企业', it.label ?? '全部'], ['发起人', it.begunBy], ['开始', shortText(it.begunAt)]]">
     <template #default="{ thing }">
-      <p v-if="thing.state !== 'on'" class="hint after">有关任务已经恢复原来的优先级和时限；另有战时涉及的除外。</p>
+      <p v-if="thing.state !== 'on'" class="hint after">有关任务已恢复原来的优先级和时限；仍涉及其他战时状态的任务除外。</p>
       <template v-else-if="tasks.data.value">
         <h3>涉及的在办任务 {{ tasks.data.value.total }} 项</h3>
         <p v-for="one in tasks.data.value.items" :key="one.id" class="task">
@@ -28,7 +28,7 @@ const elementOf = (code: string | null) => (code ? (words.AlertElement as Record
           <span>{{ words.TaskPriority[one.own].word }} → <StateTag v-bind="words.TaskPriority[one.priority]" /></span>
           <DeadlineTag v-if="one.stepDue" :due="one.stepDue" />
         </p>
-        <p v-if="tasks.data.value.total > tasks.data.value.items.length" class="hint">只列出最先到期的，其余见任务列表。</p>
+        <p v-if="tasks.data.value.total > tasks.data.value.items.length" class="hint">仅列出最先到期的任务，其余见任务列表。</p>
       </template>
     </template>
   </WorkflowPage>

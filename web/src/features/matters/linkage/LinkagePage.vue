@@ -24,25 +24,25 @@ const maxHours = computed(() => Math.max(1, ...load.data.value?.steps.flatMap(st
       <PageTitle /><DayRange v-model:from="from" v-model:to="to" />
       <a class="el-button at-end" :href="`/api/linkage/summary${queryText(query)}`">下载工作总结</a>
     </header>
-    <p class="hint">监管、监测和监察发起的任务：各环节用了多久，是否超过时限，查实了多少。</p>
+    <p class="hint">统计监管、监测和监察所发起任务的各环节用时、超时情况和查实数量。</p>
     <LoadState :load="load">
       <template #default="{ data }">
-        <p v-if="!data.tasks" class="hint">这段时间没有任务的记录。在<RouterLink to="/tasks">检查任务</RouterLink>派发以后，这里统计各环节的用时。</p>
+        <p v-if="!data.tasks" class="hint">该时段无任务记录。在<RouterLink to="/tasks">检查任务</RouterLink>派发后，在此统计各环节的用时。</p>
         <template v-else>
           <div class="figures">
             <p><b>{{ data.tasks }}</b> 发起任务</p><p><b>{{ data.ended }}</b> 办结</p><p><b>{{ data.visited }}</b> 到现场</p><p><b>{{ data.found }}</b> 查实</p>
             <p><b>{{ data.reworked }}</b> 返工</p><p v-if="data.outreach"><b>{{ data.outreach }}</b> 普法人次</p>
           </div>
-          <p v-if="data.imported" class="hint">其中 {{ data.imported }} 件是导入的历史检查，没有各环节的时间，不计入下面的用时。</p>
+          <p v-if="data.imported" class="hint">其中 {{ data.imported }} 件为导入的历史检查，无各环节时间，不计入用时统计。</p>
           <section v-if="data.quick.alarms" class="quick">
-            <h2 class="subheading">报警到派人</h2>
+            <h2 class="subheading">报警至派发</h2>
             <p>{{ data.quick.alarms }} 件由自动监测报警引起，{{ data.quick.inTime }} 件在 {{ hoursText(data.quick.limitHours) }}内发起任务。
-              一般 {{ hoursText(data.quick.taskMedian ?? 0) }}发起{{ data.quick.gateMedian === null ? '，还没有人到现场' : `，${hoursText(data.quick.gateMedian)}到现场` }}。</p>
+              一般 {{ hoursText(data.quick.taskMedian ?? 0) }}发起{{ data.quick.gateMedian === null ? '，尚无人员到场' : `，${hoursText(data.quick.gateMedian)}到现场` }}。</p>
           </section>
           <h2 class="subheading">各环节用时</h2>
           <p v-if="!data.steps.length" class="hint">暂无已完成的环节。</p>
           <table v-else class="ruled">
-            <thead><tr><th>环节</th><th class="wide">用时中位数，竖线是时限</th><th>中位数</th><th>时限</th><th>件数</th><th>超时</th></tr></thead>
+            <thead><tr><th>环节</th><th class="wide">用时中位数，竖线为时限</th><th>中位数</th><th>时限</th><th>件数</th><th>超时</th></tr></thead>
             <tbody><tr v-for="step in data.steps" :key="step.state">
               <td>{{ step.waitsFor }}</td>
               <td><span class="bar" role="img" :aria-label="`一般 ${step.median} 小时，时限 ${step.limit} 小时`">

@@ -7,7 +7,7 @@ import ListPage from '@/ui/ListPage.vue'
 
 <template>
   <ListPage name="linked-measures" path="/api/linked-measures" by-division :row-path="row => `/linked-measures/${row.id}`"
-    :looks="{ until: { label: '执行到' } }" :empty="{ title: '没有联动措施', detail: '需要供电、供水、银行等单位配合执行决定时，在这里提请并跟踪到解除。' }">
+    :looks="{ until: { label: '执行到' } }" :empty="{ title: '暂无联动措施', detail: '需要供电、供水、银行等单位配合执行决定时，在此提请并跟踪到解除。' }">
     <template #actions="{ reload }"><RequestButton path="/api/linked-measures" word="提请联动" next="对方答复后登记执行。" permission="executeDecisions"
       @done="reload" /></template>
   </ListPage>

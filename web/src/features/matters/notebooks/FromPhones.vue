@@ -16,29 +16,29 @@ useLive('notebooks', () => void load.reload())
 
 function offsetText({ offset }: Schemas['FieldNoteClocks']) {
   if (offset === null) return '偏差不明'
-  return Math.abs(offset) < 1000 ? '偏差不到 1 秒' : `比服务器${offset > 0 ? '慢' : '快'} ${numberText(Math.abs(offset) / 1000, 0)} 秒`
+  return Math.abs(offset) < 1000 ? '偏差小于 1 秒' : `比服务器${offset > 0 ? '慢' : '快'} ${numberText(Math.abs(offset) / 1000, 0)} 秒`
 }
 </script>
 
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <p v-if="!data.notebooks.length" class="hint">手机没有传来记录。</p>
+      <p v-if="!data.notebooks.length" class="hint">手机端尚未上传记录。</p>
       <div v-for="book in data.notebooks" :key="book.id" class="book gap-below">
         <p>
           <RouterLink :to="`/notebooks/${book.id}`">{{ plainText(book.personName) }}的手机</RouterLink>
           <StateTag v-bind="words.NotebookState[book.state]" />
           <span class="hint">
-            {{ book.writes ? `写笔录，已答 ${book.answered} / ${book.questions} 题` : '协助' }}，{{ shortText(book.heardAt) }} 最近传来{{
+            {{ book.writes ? `制作笔录，已答 ${book.answered} / ${book.questions} 题` : '协助' }}，{{ shortText(book.heardAt) }} 最近上传{{
               book.signed.length ? `，已签字：${plainText(book.signed.join('、'))}` : '' }}
           </span>
         </p>
-        <p v-if="book.obstacle" class="caution">没有入卷：{{ plainText(book.obstacle) }}</p>
+        <p v-if="book.obstacle" class="caution">未入卷：{{ plainText(book.obstacle) }}</p>
         <p v-if="book.uncovered" class="caution">其中 {{ book.uncovered }} 条答题和证据不在笔录签名的范围内。</p>
         <p v-for="finding in book.state === 'filed' ? [] : book.findings" :key="finding">{{ plainText(finding) }}</p>
       </div>
       <template v-if="data.differences.length">
-        <h3>两人答得不一样</h3>
+        <h3>两人答案不一致</h3>
         <p v-for="one in data.differences" :key="one.question">{{ one.question }}：{{ plainText(one.answers.join('；')) }}</p>
       </template>
       <el-table v-if="data.readings.length" :data="data.readings" size="small" class="part">
@@ -48,7 +48,7 @@ function offsetText({ offset }: Schemas['FieldNoteClocks']) {
         <TableColumn v-slot="{ row }" :of="data.readings" label="实测" width="120">
           {{ plainText(row.measured.value) }} {{ unitText(row.measured.unit) }}
         </TableColumn>
-        <TableColumn v-slot="{ row }" :of="data.readings" label="同时的自动监测" width="170">
+        <TableColumn v-slot="{ row }" :of="data.readings" label="同期自动监测数据" width="170">
           {{ row.monitor ? `${numberText(row.monitor.value, 2)}（${fullText(row.monitor.at).slice(11)}，${row.monitor.flag}）` : '没有数据' }}
         </TableColumn>
         <TableColumn v-slot="{ row }" :of="data.readings" label="标注" min-width="160">{{ row.marks.join('；') || '无' }}</TableColumn>
@@ -57,9 +57,9 @@ function offsetText({ offset }: Schemas['FieldNoteClocks']) {
         <li v-for="one in data.exhibits" :key="one.key">
           <a v-if="one.fileId" :href="`/api/files/${one.fileId}`" target="_blank" class="picture">
             <img v-if="one.shownFileId" :src="`/api/files/${one.shownFileId}`" :alt="one.subject ?? one.name" loading="lazy">
-            <template v-else>{{ words.ExhibitMedium[one.medium].word }} {{ sizeText(one.size) }}{{ one.medium === 'photo' ? '，没有预览' : '' }}</template>
+            <template v-else>{{ words.ExhibitMedium[one.medium].word }} {{ sizeText(one.size) }}{{ one.medium === 'photo' ? '，无预览' : '' }}</template>
           </a>
-          <span v-else class="picture">还在手机里</span>
+          <span v-else class="picture">尚未从手机上传</span>
           <div>
             <p>
               <b>{{ plainText(one.subject || one.name) }}</b>{{ one.proves ? `：${plainText(one.proves)}` : '' }}
@@ -67,7 +67,7 @@ function offsetText({ offset }: Schemas['FieldNoteClocks']) {
             </p>
             <p class="hint">
               手机时间 {{ fullText(one.clock.device) }}（{{ offsetText(one.clock) }}）· 校正后 {{ fullText(one.at).slice(5) }}
-              · 服务器收到摘要 {{ fullText(one.notedAt).slice(5) }}
+              · 服务器收到校验值 {{ fullText(one.notedAt).slice(5) }}
             </p>
             <p class="hint">
               <RouterLink :to="`/phones/${one.phoneId}`">{{ plainText(one.personName) }}的手机</RouterLink>

@@ -15,7 +15,7 @@ useLive('notebooks', () => void load.reload())
 
 const fieldLabels: Record<string, string> = {
   place: '地点', partyName: '被检查人', siteContact: '现场负责人', siteContactDuty: '职务', siteContactIdentity: '证件号码', siteContactPhone: '电话',
-  certificateShownAt: '出示证件', rightsReadAt: '告知权利义务', partyConfirmed: '对方是否确认', confirmationNote: '没有确认的情况', withdrawalOfferedAt: '询问回避',
+  certificateShownAt: '出示证件', rightsReadAt: '告知权利义务', partyConfirmed: '对方是否确认', confirmationNote: '未确认的情况', withdrawalOfferedAt: '询问回避',
   withdrawalAsked: '是否申请回避', withdrawalNote: '回避情况', production: '建设和生产情况', permits: '环保手续', treatment: '治污设施', violation: '违法情况',
   sampling: '采样及拍摄', measures: '现场措施', other: '其他', found: '是否发现违法行为', measurements: '测量', interviews: '询问', samples: '样品', putRight: '当场改正',
   creditCode: '信用代码', legalRepresentative: '法定代表人或经营者', partyAddress: '住所', partyIdentity: '当事人证件号码',
@@ -33,7 +33,7 @@ function describeNote({ sighted, arrival, write, answer, exhibit, caption, colle
   if (write) return Object.entries(write).filter(([name]) => fieldLabels[name]).map(([name, value]) =>
     `${fieldLabels[name]}：${valueText(name, value)}`).join('；')
   if (answer) return `答 ${answer.itemId}：${yesNoNa[answer.answer] ?? answer.answer} ${answer.note}`
-  if (exhibit) return `${words.ExhibitMedium[exhibit.medium].word} ${exhibit.name}，摘要 ${exhibit.sha256.slice(0, 16)}`
+  if (exhibit) return `${words.ExhibitMedium[exhibit.medium].word} ${exhibit.name}，校验值 ${exhibit.sha256.slice(0, 16)}`
   if (caption) return `说明：${caption.subject}，证明${caption.proves}${caption.left ? '（不列入笔录）' : ''}`
   if (colleague) return colleague.code ? '同事扫码确认到场' : '同事到场，拍有亮证照片'
   if (signed) return signed.reason ? `${signed.name}拒绝签名：${signed.reason}` : `${signed.name}签名`

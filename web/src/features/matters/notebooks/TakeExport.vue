@@ -22,7 +22,7 @@ function chooseFile(chosen: File) {
 
 async function save() {
   const exportData = file && await readExport(file)
-  if (!exportData) throw toProblem(422, { code: 'notebook-unfit', title: '请选择执法手机导出的 .qjx 文件；传到一半的文件不能用，请重新拷贝' })
+  if (!exportData) throw toProblem(422, { code: 'notebook-unfit', title: '请选择执法手机导出的 .qjx 文件；不完整的文件无法使用，请重新拷贝' })
   const { books, receipts } = exportData
   const totalParts = books.flatMap(book => book.files).reduce((sum, one) => sum + one.parts, 1)
   let partsSent = percentDone.value = 0
@@ -40,7 +40,7 @@ async function save() {
   for (const book of books) await uploadNotebook(book).catch(recordRefusal)
   for (const receipt of receipts) await call('POST', '/api/phone-services/exported', receipt).catch(recordRefusal)
   if (refusalTexts.length === 0) return
-  const title = `${books.length + receipts.length} 份中有 ${refusalTexts.length} 份没有收下：${[...new Set(refusalTexts)].join(' ')}`
+  const title = `${books.length + receipts.length} 份中有 ${refusalTexts.length} 份未能导入：${[...new Set(refusalTexts)].join(' ')}`
   throw toProblem(422, { code: 'notebook-unfit', title })
 }
 </script>
@@ -48,8 +48,8 @@ async function save() {
 <template>
   <el-button @click="open = true; percentDone = undefined">收入手机导出的文件</el-button>
   <ActionDialog v-model="model" v-model:open="open" title="收入手机导出的文件" verb="收入" :save="save"
-    next="文件是加密的，由服务器打开。已签字封存的成为检查笔录，其余的留作现场记录；责令改正和送达回证一并收入，已经传过的不会重复。" @done="emit('done')">
-    <FormField v-slot="{ id }" field="name" label="导出的文件" required hint="在手机上点顶部的状态条，再点“导出加密文件”。">
+    next="文件已加密，由服务器解密。已签字封存的记录生成检查笔录，其余留作现场记录；责令改正和送达回证一并导入，已上传的内容不会重复导入。" @done="emit('done')">
+    <FormField v-slot="{ id }" field="name" label="导出的文件" required hint="请在手机上点击顶部的状态条，再点击“导出加密文件”。">
       <FileChoice :id="id" accept=".qjx" @chosen="chooseFile" />
     </FormField>
     <el-progress v-if="percentDone !== undefined" :percentage="percentDone" />

@@ -12,7 +12,7 @@ const taskExists = useLoad(() => get(`/api/tasks/${props.taskId}`).then(() => tr
 <template>
   <template v-if="taskExists.data.value">
     <p class="gap-around"><RouterLink :to="`/tasks/${taskId}`">打开任务</RouterLink></p>
-    <h3 class="gap-around">这项任务上各部手机传来的</h3>
+    <h3 class="gap-around">该任务各手机上传的记录</h3>
     <FromPhones :task-id="taskId" />
   </template>
 </template>

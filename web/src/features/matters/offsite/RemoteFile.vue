@@ -19,11 +19,11 @@ const id = String(useRoute().params.id)
           <RouterLink :to="`/sources/${thing.enterpriseId}`">企业档案和监测数据</RouterLink>
           <RouterLink :to="`/readings?enterprise=${thing.enterpriseId}`">图表</RouterLink>
           <RouterLink to="/meters">用电监控</RouterLink>
-          <RequestButton path="/api/material-requests" word="调取材料" next="企业在“调取材料”中提交，提交的内容固定在检查记录里。" permission="checkOrders" size="small"
+          <RequestButton path="/api/material-requests" word="调取材料" next="企业在“调取材料”中提交，提交的内容固定在检查记录中。" permission="checkOrders" size="small"
             :initial="() => ({ enterpriseId: thing.enterpriseId })" />
         </p>
       </template>
-      <template v-if="thing.seen.length"><h3>作出结论时看到的</h3><ul><li v-for="line in thing.seen" :key="line">{{ plainText(line) }}</li></ul></template>
+      <template v-if="thing.seen.length"><h3>作出结论时的数据</h3><ul><li v-for="line in thing.seen" :key="line">{{ plainText(line) }}</li></ul></template>
       <template v-if="thing.findings"><h3>核查情况</h3><p class="said written">{{ plainText(thing.findings) }}</p></template>
       <p class="task gap-above"><RouterLink :to="`/tasks/${thing.taskId}`">查看任务</RouterLink></p>
     </template>

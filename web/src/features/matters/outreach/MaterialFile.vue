@@ -16,7 +16,7 @@ const id = String(useRoute().params.id)
     <template #default="{ thing }">
       <FileLinks :ids="thing.fileIds" />
       <OutreachTotals :material="id" />
-      <RouterLink :to="`/outreach?material=${id}`">使用这份材料的普法记录</RouterLink>
+      <RouterLink :to="`/outreach?material=${id}`">使用该材料的普法记录</RouterLink>
     </template>
   </WorkflowPage>
 </template>

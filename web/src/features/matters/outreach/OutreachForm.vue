@@ -32,7 +32,7 @@ watch(open, async now => {
     :title="corrects ? '更正普法记录' : '登记普法'" :verb="corrects ? '更正' : '登记普法'" next="计入普法人次，发出的份数从库存中减去。"
     :initial="existingEntry && { matter: existingEntry.matter, people: existingEntry.people }"
     :extra-body="{ version, materials: chosenIds.map(id => ({ id, copies: copies[id] ?? 0 })) }" @done="emit('done')">
-    <FormField v-slot="{ id }" field="materials" label="使用的材料" :hint="stock.length ? undefined : '材料库还是空的，可以在“普法材料”中登记。'">
+    <FormField v-slot="{ id }" field="materials" label="使用的材料" :hint="stock.length ? undefined : '材料库暂无材料，可在“普法材料”中登记。'">
       <el-select :id="id" v-model="chosenIds" multiple filterable placeholder="从材料库中选择">
         <el-option v-for="one in stock" :key="one.id" :value="one.id" :label="plainText(one.title)" />
       </el-select>

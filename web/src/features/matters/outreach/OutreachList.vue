@@ -14,10 +14,10 @@ function openCorrection(row: RowOf<'/api/outreach'>) { [wrongRow.value, isFormOp
 
 <template>
   <ListPage name="outreach" path="/api/outreach" search-for="对象、内容、任务编号" :initial="{ from: '', to: '', material: '' }"
-    :row-path="row => `/tasks/${row.id}`" :empty="{ title: '暂无普法记录', detail: '执法人员到场后，在任务页面点“登记普法”，选择材料，填写人次。', from: '/tasks' }">
+    :row-path="row => `/tasks/${row.id}`" :empty="{ title: '暂无普法记录', detail: '执法人员到场后，在任务页面点击“登记普法”，选择材料，填写人次。', from: '/tasks' }">
     <template #filters="{ filter }">
       <DayRange v-model:from="filter.from" v-model:to="filter.to" />
-      <el-tag v-if="filter.material" closable @close="filter.material = ''">只看一份材料</el-tag>
+      <el-tag v-if="filter.material" closable @close="filter.material = ''">按材料筛选</el-tag>
     </template>
     <template #above="{ filter }"><OutreachTotals :q="filter.q" :from="filter.from" :to="filter.to" :material="filter.material" /></template>
     <template #row-actions="{ row }"><el-button v-if="session.may('handleTasks')" text size="small" @click.stop="openCorrection(row)">更正</el-button></template>

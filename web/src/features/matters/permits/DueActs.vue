@@ -15,7 +15,7 @@ const duesTitle = computed(() => `${openRows.value[0]?.title ?? ''}${openRows.va
 
 async function remind() {
   const ids = openRows.value.map(row => row.id)
-  if (!await confirmAction(`就${duesTitle.value}提醒企业？事项列入企业的待办，订阅了消息的另收到消息。`, '提醒')) return
+  if (!await confirmAction(`就${duesTitle.value}提醒企业？事项列入企业的待办，已订阅消息的企业同时收到消息。`, '提醒')) return
   sayTally(await perform(() => call('POST', '/api/permit-dues/remind', { ids })))
   emit('done')
 }
@@ -24,7 +24,7 @@ async function remind() {
 <template>
   <template v-if="session.may('checkOrders')">
     <AnswerButton path="/api/permit-dues/check" word="核对" :rows="rows.filter(row => !row.onFile)" :link="link" primary
-      next="期限已过的才能记为逾期未完成，企业会收到提醒。" @done="emit('done')" />
+      next="仅已过期限的事项可记为逾期未完成，企业会收到提醒。" @done="emit('done')" />
     <el-button v-if="openRows.length" :link="link" :type="link ? 'primary' : 'default'" @click="remind">提醒企业</el-button>
     <AnswerButton path="/api/permit-answers/take-back" word="撤回" :rows="rows.filter(row => row.canTakeBack)" :link="link" next="撤回最近一次登记。"
       @done="emit('done')" />

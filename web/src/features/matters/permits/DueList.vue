@@ -8,13 +8,13 @@ const session = useSession()
 
 <template>
   <ListPage name="permit-dues" path="/api/permit-dues" search-for="企业、事项" :row-path="row => `/permits/${row.enterpriseId}`"
-    :empty="{ title: '暂无许可事项', detail: '档案里登记了重点管理或者简化管理的排污许可证后，这里列出各项期限。' }">
+    :empty="{ title: '暂无许可事项', detail: '档案中登记了重点管理或简化管理的排污许可证后，在此列出各项期限。' }">
     <template v-if="session.may('editSources')" #actions>
       <el-button @click="$router.push('/sources/import?kind=entry-permit')">导入许可证</el-button>
       <el-button @click="$router.push('/sources/import?kind=entry-permit-duty')">导入许可证规定的事项</el-button>
     </template>
     <template #above>
-      <p class="hint inset">持证企业按许可证应当做的事，每项列出上一期和下一期；点企业名称看它的许可证。“未核对”只表示本系统没有记录，不表示企业没有做。</p>
+      <p class="hint inset">列出持证企业按许可证应履行的事项及其上一期、下一期；点击企业名称查看许可证。“未核对”仅表示本系统无记录，不代表企业未履行。</p>
     </template>
     <template #bulk="{ rows, reload }"><DueActs :rows="rows" @done="reload" /></template>
   </ListPage>

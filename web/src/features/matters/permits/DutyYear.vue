@@ -31,7 +31,7 @@ const exceededWeeks = useLoad(async () => {
 const urgency = ['missed', 'doubted', 'soon', 'claimed', 'unknown', 'later', 'late', 'done', 'waived']
 // A deadline in the coming weeks ranks above an old deadline that nobody has checked.
 const rankOf = ({ due, look }: { due: Due, look: string }) => urgency.indexOf(look === 'later' && daysTo(due.dueOn) <= 30 ? 'soon' : look)
-const legend = { done: '已完成', later: '未到期', unknown: '未核对', doubted: '要留意', missed: '逾期未完成' }
+const legend = { done: '已完成', later: '未到期', unknown: '未核对', doubted: '需关注', missed: '逾期未完成' }
 const pickedDueId = ref('')
 const rows = computed(() => props.permit.duties.filter(duty => duty.dues.length).map(duty => {
   const report = duty.kind === '执行报告'
@@ -54,7 +54,7 @@ function describeDue(due: Due) {
 <template>
   <section class="card duties" aria-label="许可证规定的义务">
     <header>
-      <h2>许可证规定的义务 <small>急的在前；点圆点看那一期</small></h2>
+      <h2>许可证规定的义务 <small>按紧急程度排序；点击圆点查看当期情况</small></h2>
       <p class="legend"><span v-for="(word, look) in legend" :key="look"><i :class="look" />{{ word }}</span></p>
     </header>
     <div class="row top">
@@ -71,7 +71,7 @@ function describeDue(due: Due) {
           :title="`${dayName(week.from)}起的一周`" />
         <span class="today" :style="{ left: `${percentOf(permit.today)}%` }" />
       </span>
-      <RouterLink class="acts" :to="`/sources/${permit.id}`">看档案 ›</RouterLink>
+      <RouterLink class="acts" :to="`/sources/${permit.id}`">查看档案 ›</RouterLink>
     </div>
     <div v-for="{ duty, due, look, marks, report } in rows" :key="duty.key" class="row">
       <span>
@@ -91,12 +91,12 @@ function describeDue(due: Due) {
         </button>
       </span>
       <span class="acts no-print">
-        <el-button v-if="report && due.onFile && session.may('readClues')" link type="primary" @click="emit('report', due.period ?? '')">看报告</el-button>
+        <el-button v-if="report && due.onFile && session.may('readClues')" link type="primary" @click="emit('report', due.period ?? '')">查看报告</el-button>
         <DueActs :rows="[due]" link @done="emit('changed')" />
       </span>
     </div>
     <p v-if="undatedDuties.length" class="rest hint">
-      没有到期日、检查时核对的：<span v-for="(duty, at) in undatedDuties" :key="duty.key" :title="duty.article">{{ at ? '、' : '' }}{{ plainText(duty.name) }}</span>
+      无到期日、需在检查时核对的事项：<span v-for="(duty, at) in undatedDuties" :key="duty.key" :title="duty.article">{{ at ? '、' : '' }}{{ plainText(duty.name) }}</span>
     </p>
   </section>
 </template>

@@ -48,14 +48,14 @@ const missedDue = computed(() => load.data.value?.duties.flatMap(duty => duty.du
           <div class="said">
             <h1 v-if="gap">{{ gap.period }}执行报告的{{ plainText(gap.factorName) }}<em>比实测少 {{ tonnes(gap.gap) }} 吨</em></h1>
             <h1 v-else-if="missingPermit">{{ missingPermit.lack === 'needed'
-              || missingPermit.lack === 'depends' ? '档案里没有许可证，是否应当持证？' : words.PermitLack[missingPermit.lack].word }}</h1>
+              || missingPermit.lack === 'depends' ? '档案中无许可证，请核实是否应当持证。' : words.PermitLack[missingPermit.lack].word }}</h1>
             <h1 v-else-if="missedDue">{{ plainText(missedDue.title) }}<em>逾期未完成</em></h1>
             <h1 v-else>排污许可执行情况</h1>
             <p class="in-row-wide muted small-text">
               <RouterLink :to="`/sources/${id}`"><b>{{ plainText(data.name) }}</b></RouterLink>
               <span v-if="data.number">{{ data.number }}</span><span v-if="data.level">{{ data.level }}</span>
               <span v-if="data.validTo">有效至 {{ dayName(data.validTo) }}</span>
-              <RouterLink :to="`/sources/${id}?part=entries`">许可证和它规定的事项 ›</RouterLink>
+              <RouterLink :to="`/sources/${id}?part=entries`">许可证及其规定的事项 ›</RouterLink>
             </p>
             <p v-if="missingPermit" class="hint">{{ missingPermit.why }}。</p>
             <p v-if="question?.remark"><StateTag v-bind="words.PermitQuestionState[question.state]" /> {{ plainText(question.remark) }}</p>
@@ -63,7 +63,7 @@ const missedDue = computed(() => load.data.value?.duties.flatMap(duty => duty.du
           <div v-if="question" class="no-print"><QuestionActs :rows="[question]" @done="reload" /></div>
         </header>
         <DutyYear v-if="data.duties.length" :permit="data" :gaps="gaps.data.value ?? []" @report="showPeriod" @changed="reload" />
-        <p v-else class="card hint">档案里登记了重点管理或者简化管理的排污许可证后，这里列出它规定的义务；已关闭的单位不列。</p>
+        <p v-else class="card hint">档案中登记了重点管理或简化管理的排污许可证后，在此列出其规定的义务；已关闭的单位不再列出。</p>
         <div :class="{ two: isBureau }">
           <ReportCard v-if="isBureau && gaps.data.value" :source="id" :today="data.today" :period="period || gap?.period" @show="showPeriod"
             @changed="reload" />

@@ -34,7 +34,7 @@ async function toggleChecklist(visit: Schemas['PermitVisitsPlannedVisit']) {
   <section class="card" aria-label="按证检查清单">
     <header class="gap-below">
       <h2>按证检查清单 <small>{{ groups.length }} 组 {{ questions.length }} 题</small></h2>
-      <button type="button" class="as-link" @click="isChecklistOpen = true">看全部 ›</button>
+      <button type="button" class="as-link" @click="isChecklistOpen = true">查看全部 ›</button>
     </header>
     <LoadState :load="load" :rows="5">
       <template #default="{ data }">
@@ -46,17 +46,17 @@ async function toggleChecklist(visit: Schemas['PermitVisitsPlannedVisit']) {
           <RouterLink :to="`/tasks/${visit.id}`">
             {{ visit.visitOn ? `${dayName(visit.visitOn)}的检查` : visit.number }}，{{ visit.included ? '已' : '不' }}含本清单
           </RouterLink>
-          <el-button v-if="mayDispatch && !visit.drawn" @click="toggleChecklist(visit)">{{ visit.included ? '取消并入' : '并入这次检查' }}</el-button>
+          <el-button v-if="mayDispatch && !visit.drawn" @click="toggleChecklist(visit)">{{ visit.included ? '取消并入' : '并入本次检查' }}</el-button>
         </footer>
         <footer v-if="data.visits.every(visit => visit.drawn && !visit.included)">
-          <span class="hint">事项含“排污许可执行情况”的检查都带这份清单。</span>
+          <span class="hint">事项含“排污许可执行情况”的检查均附带该清单。</span>
           <el-button v-if="sourceLoad.data.value" @click="isPlanOpen = true">派发检查</el-button>
         </footer>
       </template>
     </LoadState>
     <PlanCheck v-if="sourceLoad.data.value" v-model:open="isPlanOpen" :source="sourceLoad.data.value" matter="permit" element="other" />
     <el-dialog v-model="isChecklistOpen" title="按证检查清单" width="min(720px, 94vw)" top="5vh" append-to-body>
-      <p class="hint">由档案生成，与行业清单合成一份，检查开始后不再改变。排放口和治理设施很多的，只问其中一部分。</p>
+      <p class="hint">由档案生成，与行业清单合成一份，检查开始后不再改变。排放口和治理设施较多时，仅检查其中一部分。</p>
       <template v-for="group in groups" :key="group.name">
         <h3 class="subheading">{{ group.name }}</h3>
         <p v-for="one in group.items" :key="one.id" class="whole">{{ plainText(one.text) }}<br><small>{{ plainText(one.how) }}（{{ one.article }}）</small></p>

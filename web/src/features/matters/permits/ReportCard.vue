@@ -48,7 +48,7 @@ function onChanged(period?: string) {
       <el-select :model-value="year" class="year" size="small" aria-label="年度" @change="(chosen: number) => emit('show', String(chosen))">
         <el-option v-for="back in 5" :key="back" :value="currentYear + 1 - back" :label="`${currentYear + 1 - back}年`" />
       </el-select>
-      <el-select :model-value="shownPeriod?.name" class="year" size="small" aria-label="查看哪一期" @change="(name: string) => emit('show', name)">
+      <el-select :model-value="shownPeriod?.name" class="year" size="small" aria-label="报告期" @change="(name: string) => emit('show', name)">
         <el-option v-for="one in periods" :key="one.name" :value="one.name" :label="one.name.slice(5) || '全年'" />
       </el-select>
       <span v-if="session.may('editSources')" class="acts no-print at-end">
@@ -85,19 +85,19 @@ function onChanged(period?: string) {
             </table>
           </div>
         </div>
-        <p v-else class="hint">{{ shownPeriod?.name }}暂无录入的报告，也没有自动监测的排放量。</p>
+        <p v-else class="hint">{{ shownPeriod?.name }}暂无录入的报告，也无自动监测排放量。</p>
         <details class="hint">
-          <summary class="gap-above">相差不等于瞒报，先请企业说明算法。计算依据</summary>
-          实测是有效小时排放量之和，不含替代值，缺数只会使它偏小。有效数据是有效小时占报告期内非停运小时的比例，联网以前的小时算缺失。
-          报告比实测少 {{ data.tolerancePercent }}% 以上且相差超过 {{ data.leastGapTonnes }} 吨的列为疑问；有效数据不到 {{ data.enoughValidPercent }}% 的不说相符。
-          排放口或者其合计的全年实测超过许可年排放量而年报没有超过的，少不到 {{ data.tolerancePercent }}% 也列为疑问。
+          <summary class="gap-above">数据差异不等于瞒报，请先要求企业说明计算方法。计算依据</summary>
+          实测值为有效小时排放量之和，不含替代值，数据缺失只会使其偏小。有效数据是有效小时占报告期内非停运小时的比例，联网前的小时计为缺失。
+          报告比实测少 {{ data.tolerancePercent }}% 以上且相差超过 {{ data.leastGapTonnes }} 吨时列为疑问；有效数据不足 {{ data.enoughValidPercent }}% 时不判定为相符。
+          排放口或其合计的全年实测超过许可年排放量而年报未超过时，即使差额不足 {{ data.tolerancePercent }}% 也列为疑问。
           全厂合计与有自动监测的排放口之和比较。这些比例是本系统的设置，不是认定违法的标准。
         </details>
       </template>
     </LoadState>
     <ReportForm v-model:open="isFormOpen" :source="source" :today="today" :report="editedPeriod" :known="periods" @saved="onChanged" />
     <RequestForm v-model:open="isRemoveOpen" :path="`/api/sources/${source}/permit/reports/remove`" :title="`删除${editedPeriod?.name ?? ''}执行报告`" verb="删除"
-      next="已经发出的问询和登记的线索不会随之撤回。" :extra-body="{ period: editedPeriod?.name, stamp: editedPeriod?.stamp }" @done="onChanged()" />
+      next="已发出的核实和登记的线索不会随之撤回。" :extra-body="{ period: editedPeriod?.name, stamp: editedPeriod?.stamp }" @done="onChanged()" />
   </section>
 </template>
 

@@ -9,9 +9,9 @@ const session = useSession()
 
 <template>
   <ListPage name="permit-gaps" path="/api/permit-gaps" search-for="企业、报告期、污染物" :row-path="row => reportPath(row)"
-    :empty="{ title: '暂无低于实测的执行报告', detail: '导入执行报告后，系统把报告的排放量与自动监测的累计值比对。', from: '/permit-reports' }">
+    :empty="{ title: '暂无低于实测的执行报告', detail: '导入执行报告后，系统将报告的排放量与自动监测的累计值比对。', from: '/permit-reports' }">
     <template v-if="session.may('editSources')" #actions><el-button type="primary" @click="$router.push(importPath)">导入执行报告</el-button></template>
-    <template #above><p class="hint inset">实测只累计有效小时。相差不等于瞒报，先请企业说明算法。</p></template>
+    <template #above><p class="hint inset">实测仅累计有效小时。数据差异不等于瞒报，请先要求企业说明计算方法。</p></template>
     <template #bulk="{ rows, reload }"><QuestionActs :rows="rows" @done="reload" /></template>
   </ListPage>
 </template>

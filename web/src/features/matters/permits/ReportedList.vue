@@ -8,7 +8,7 @@ const session = useSession()
 
 <template>
   <ListPage name="permit-reports" path="/api/permit-reports" search-for="企业、报告期、污染物" :row-path="row => reportPath(row)"
-    :empty="{ title: '暂无执行报告', detail: '导入报告里的“实际排放量”表，或者在企业的排污许可页录入。' }">
+    :empty="{ title: '暂无执行报告', detail: '导入报告中的“实际排放量”表，或在企业的排污许可页录入。' }">
     <template v-if="session.may('editSources')" #actions><el-button type="primary" @click="$router.push(importPath)">导入执行报告</el-button></template>
   </ListPage>
 </template>

@@ -20,5 +20,5 @@ export const unsettled = (question: Question) => question.state !== 'settled' &&
 export function sayTally(answer: unknown) {
   // A request that still awaits the enterprise's signature has no tally yet.
   const { done, skipped } = (answer ?? {}) as Partial<Schemas['PermitTally']>
-  if (done) showSuccess(`已办 ${done} 项${skipped ? `；另有 ${skipped} 项已经办过或者不能这样办，没有改动` : ''}`)
+  if (done) showSuccess(`已办 ${done} 项${skipped ? `；另有 ${skipped} 项已办理或不适用该操作，未作改动` : ''}`)
 }

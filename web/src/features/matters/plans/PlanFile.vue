@@ -44,9 +44,9 @@ async function openChange(line: Line, state: string) {
     :state="it => words.PlanState[it.state]" :beside="['change', 'revise']" :looks="{ drop: { danger: true } }"
     :facts="it => [['编制', `${it.madeByName}，${shortText(it.madeAt)}`], ['在产企业', `${sum(it.lines.map(line => line.enterprises))} 家`]]">
     <template #default="{ thing, reload }">
-      <h3 class="subheading">各季度进度 <span class="hint">检查人员反馈后才算已检查；线索核查和回头看不在计划内</span></h3>
+      <h3 class="subheading">各季度进度 <span class="hint">检查人员反馈后计为已检查；线索核查和回头看不在计划内</span></h3>
       <PlanChart :quarters="byQuarter(thing.lines, countyProgress)" />
-      <h3 class="subheading">按区县 <span class="hint">已检查 / 计划（家次）；初稿是本级双随机抽查每季度的最低家数，按企业数分到各区县</span></h3>
+      <h3 class="subheading">按区县 <span class="hint">已检查 / 计划（家次）；初稿为本级双随机抽查每季度的最低家数，按企业数分配至各区县</span></h3>
       <div class="scroll rolls"><table>
         <thead><tr>
           <th>区县</th><th>在产企业</th><th v-for="quarter in quarters" :key="quarter">{{ quarter }}</th><th v-if="editActionOf(thing.state)">操作</th>
@@ -70,7 +70,7 @@ async function openChange(line: Line, state: string) {
         </table></div>
       </template>
       <template v-if="thing.matters.length">
-        <h3 class="subheading">按检查事项 <span class="hint">一次检查可以完成几个事项</span></h3>
+        <h3 class="subheading">按检查事项 <span class="hint">一次检查可完成多个事项</span></h3>
         <div class="scroll rolls"><table>
           <thead><tr><th>事项和责任主体</th><th>涉及企业</th><th v-for="quarter in quarters" :key="quarter">{{ quarter }}</th></tr></thead>
           <tbody><tr v-for="line in thing.matters" :key="line.code">

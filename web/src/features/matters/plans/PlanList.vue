@@ -21,15 +21,15 @@ useLive(['tasks', 'year-plans'], () => void planLoad.reload(), 5000)
 
 <template>
   <ListPage name="year-plans" path="/api/year-plans" :row-path="row => `/year-plans/${row.id}`"
-    :looks="{ year: { kind: 'text', text: row => `${row.year} 年` } }" :empty="{ title: '暂无检查计划', detail: '按在产企业和抽查比例算出每个区县每季度要检查多少家，调整后由局领导批准，检查进展自动对照。' }">
+    :looks="{ year: { kind: 'text', text: row => `${row.year} 年` } }" :empty="{ title: '暂无检查计划', detail: '按在产企业和抽查比例计算各区县每季度应检查家数，调整后由局领导批准，检查进展自动对照。' }">
     <template #actions="{ reload }">
-      <RequestButton path="/api/year-plans" word="编制计划" next="按企业档案和抽查比例算出初稿。" permission="dispatchTasks" :initial="defaultValues" @done="reload" />
+      <RequestButton path="/api/year-plans" word="编制计划" next="按企业档案和抽查比例生成初稿。" permission="dispatchTasks" :initial="defaultValues" @done="reload" />
     </template>
     <template v-if="currentPlan" #above>
       <section class="current">
         <h2 class="gap-below">
           今年{{ situation(currentPlan.plan.lines, currentPlan.made) }}
-          <RouterLink class="beside-heading" :to="`/year-plans/${currentPlan.plan.id}`">看各区县和行业 ›</RouterLink>
+          <RouterLink class="beside-heading" :to="`/year-plans/${currentPlan.plan.id}`">查看各区县和行业 ›</RouterLink>
         </h2>
         <PlanChart :quarters="byQuarter(currentPlan.plan.lines, currentPlan.made)" />
       </section>

@@ -18,8 +18,8 @@ const counts = ['sealed', 'filmed', 'explained', 'missing'] as const
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <el-table :data="data" size="small" max-height="300" class="share" aria-label="各县区执法记录仪使用率">
-        <TableColumn v-slot="{ row }" :of="data" label="县区">{{ row.name }}</TableColumn>
+      <el-table :data="data" size="small" max-height="300" class="share" aria-label="各区县执法记录仪使用率">
+        <TableColumn v-slot="{ row }" :of="data" label="区县">{{ row.name }}</TableColumn>
         <TableColumn v-slot="{ row }" :of="data" label="记录仪使用率" align="right">{{ row.percent === null ? '无数据' : `${row.percent}%` }}</TableColumn>
         <TableColumn v-for="count in counts" :key="count" v-slot="{ row }" :of="data" :label="`${data[0]![count].title}（份）`" align="right">
           <FigureLink :figure="row[count]" />

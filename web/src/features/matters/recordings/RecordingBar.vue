@@ -29,7 +29,7 @@ function spanStyle(from: Instant, to: Instant) {
 </script>
 
 <template>
-  <div v-if="lanes.length" class="bar" role="img" aria-label="音像文件与笔录时间的对照；不符之处列在下面">
+  <div v-if="lanes.length" class="bar" role="img" aria-label="音像文件与笔录时间的对照；不符之处见下方">
     <span>笔录时间</span>
     <div class="lane">
       <i class="visit" :style="spanStyle(visit.from, visit.to)" />
@@ -39,7 +39,7 @@ function spanStyle(from: Instant, to: Instant) {
       <span>{{ lane.word }}</span>
       <div class="lane"><i v-for="one in lane.files" :key="one.file.id" :class="lane.kind" :style="spanStyle(one.from, one.to)" :title="one.file.name" /></div>
     </template>
-    <p class="ends hint"><span>{{ shortText(axis.from) }}</span><span v-if="gaps.length">斜线：没有记录的时段</span><span>{{ shortText(axis.to) }}</span></p>
+    <p class="ends hint"><span>{{ shortText(axis.from) }}</span><span v-if="gaps.length">斜线：无记录的时段</span><span>{{ shortText(axis.to) }}</span></p>
   </div>
 </template>
 

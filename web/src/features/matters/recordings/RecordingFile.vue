@@ -51,9 +51,9 @@ const typedFields = computed(() => ({
       </span>
       <span v-else>{{ plainText(file.typedPlace ?? '位置未记载') }} <StateTag v-if="file.typedPlace" v-bind="words.RecordingSource.typed" /></span>
     </p>
-    <p class="hint" :title="file.sha256">{{ plainText(file.addedByName) }} {{ fullText(file.addedAt) }} 存储 · 摘要 {{ file.sha256.slice(0, 16) }}…</p>
+    <p class="hint" :title="file.sha256">{{ plainText(file.addedByName) }} {{ fullText(file.addedAt) }} 存储 · 校验值 {{ file.sha256.slice(0, 16) }}…</p>
     <MediaPlayer v-if="isPlaying" :id="file.fileId" :name="file.name" :sound="file.form === 'sound'" />
-    <RequestForm v-model:open="isEditOpen" :path="`${path}/describe`" :title="`补填 ${file.name}`" verb="保存" next="只能补填文件没有记载的项目，都会标明“人工填写”。"
+    <RequestForm v-model:open="isEditOpen" :path="`${path}/describe`" :title="`补填 ${file.name}`" verb="保存" next="仅可补填文件未记载的项目，均标注“人工填写”。"
       :initial="{ startedAt: file.startedAt, device: file.device, place: file.typedPlace }" :overrides="typedFields" :extra-body="{ version: file.version }"
       @done="emit('changed')" />
     <RequestForm v-model:open="isWithdrawOpen" :path="`${path}/withdraw`" :title="`撤下 ${file.name}`" verb="撤下" next="原件和存证保留，不再参与比对和统计。"

@@ -22,7 +22,7 @@ const load = useLoad(() => get(`/api/inspections/${props.record}/recordings`))
         <p>
           <StateTag v-bind="words.FilmingState[data.state]" />
           <template v-if="data.state === 'missing'">
-            应上传执法记录仪录像{{ data.dueAt ? `（${minuteText(data.dueAt)} 前）` : '' }}；没有摄录的，应说明原因。
+            应上传执法记录仪录像{{ data.dueAt ? `（${minuteText(data.dueAt)} 前）` : '' }}；如未摄录，应说明原因。
           </template>
           <template v-if="data.coverage.percent !== null">
             音像文件覆盖检查时间的 {{ data.coverage.percent }}%{{ data.coverage.mismatches.length ? '' : '，与笔录相符' }}。
@@ -40,11 +40,11 @@ const load = useLoad(() => get(`/api/inspections/${props.record}/recordings`))
         </ul>
         <RecordingSender v-if="data.mayAdd" :record="record" @added="load.reload()">
           <RequestButton :path="`/api/inspections/${record}/recordings/notes`" word="说明原因" title="说明音像记录情况" verb="提交" secondary
-            next="说明附在笔录旁并存证，提交后不能修改，可以再作说明。" @done="load.reload()" />
+            next="说明附在笔录旁并存证，提交后不能修改，可再作说明。" @done="load.reload()" />
         </RecordingSender>
         <p v-if="data.files.length" class="hint">
           允许开始晚 {{ data.rule.lateStartMinutes }} 分钟、结束早 {{ data.rule.earlyEndMinutes }} 分钟、中断 {{ data.rule.longestBreakMinutes }} 分钟；检查结束后
-          {{ data.rule.storeWithinHours }} 小时内存储；{{ data.placed ? `距现场 ${data.rule.fromSiteMetres} 米以内` : '笔录没有定位，未比对位置' }}。
+          {{ data.rule.storeWithinHours }} 小时内存储；{{ data.placed ? `距现场 ${data.rule.fromSiteMetres} 米以内` : '笔录未定位，未比对位置' }}。
           依据：{{ data.document }}{{ data.trust === 'memory' ? '，数值未与原文核对' : '' }}。
         </p>
       </div>

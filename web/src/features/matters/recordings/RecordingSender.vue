@@ -16,7 +16,7 @@ const unfinishedNames = ref(unfinished(props.record).filter(name => !recordUploa
 watch(() => recordUploads.value.length - pendingUploads.value.length, () => emit('added'))
 
 const stepWords: Record<Sending['step'], string> = {
-  waiting: '排队中', reading: '计算摘要', sending: '上传中', offline: '连接不上，恢复后自动续传', opening: '服务器正在核对并打开文件', added: '已附入', failed: '没有附入',
+  waiting: '排队中', reading: '计算校验值', sending: '上传中', offline: '无法连接，恢复后自动续传', opening: '服务器正在核对并打开文件', added: '已附入', failed: '未附入',
 }
 
 function uploadFiles(event: Event) {
@@ -35,9 +35,9 @@ function uploadFiles(event: Event) {
     <el-radio-group v-model="kind" aria-label="文件来源" :options="optionsOf(words.RecorderKind)" />
     <label class="pick"><input type="file" multiple class="only-read" @change="uploadFiles">上传音像文件</label>
     <slot />
-    <span class="hint">可多选，单个最大 4 GB；请保留设备起的文件名。</span>
+    <span class="hint">可多选，单个最大 4 GB；请保留设备生成的文件名。</span>
   </div>
-  <p v-if="unfinishedNames.length" class="left caution" role="status">上次没有传完：{{ plainText(unfinishedNames.join('、')) }}。再选一次，会从中断处接着传。</p>
+  <p v-if="unfinishedNames.length" class="left caution" role="status">上次上传未完成：{{ plainText(unfinishedNames.join('、')) }}。重新选择该文件即可续传。</p>
   <div v-for="(one, at) in pendingUploads" :key="at" class="going">
     <span class="name">{{ plainText(one.file.name) }}（{{ sizeText(one.file.size) }}）</span>
     <span v-if="one.fault" class="fault" role="alert">{{ one.fault }}</span>

@@ -55,7 +55,7 @@ export function giveUp(one: Sending) {
 
 async function tryUpload(one: Sending): Promise<string | undefined> {
   const digest = await digestOf(one).catch(() => undefined)
-  if (!digest) return '读不了这个文件。请确认设备还连着电脑，再选一次。'
+  if (!digest) return '无法读取该文件。请确认设备已连接电脑后重新选择。'
   while (!one.givenUp) {
     try {
       await uploadParts(one, digest)
@@ -63,7 +63,7 @@ async function tryUpload(one: Sending): Promise<string | undefined> {
       break
     }
     catch (thrown) {
-      if (thrown instanceof DOMException) return '读不了这个文件。请确认设备还连着电脑，再选一次，会接着上传。'
+      if (thrown instanceof DOMException) return '无法读取该文件。请确认设备已连接电脑，重新选择后将继续上传。'
       const problem = asProblem(thrown)
       if (problem.status === 422) markUnfinished(one.record, one.file.name, false)
       if (![0, 502, 503, 504].includes(problem.status)) return problem.message

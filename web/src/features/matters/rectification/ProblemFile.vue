@@ -47,10 +47,10 @@ const looks = computed(() => {
         申请延期至 {{ dayText(thing.delayUntil) }}，等待审批：{{ plainText(thing.delayReason ?? '') }}
       </p>
       <p v-else-if="thing.state === 'mended' && session.may('readCases')" class="box-caution caution gap-above">
-        等待执法队伍的负责人、监管科室或者局领导验收销号。提交整改的人不能自己验收。
+        等待执法队伍的负责人、监管科室或局领导验收销号。提交整改的人不得自行验收。
       </p>
       <p v-else-if="thing.proposal && session.may('readCases')" class="box-caution caution gap-above">
-        已超过整改期限，建议{{ thing.proposal }}。文稿已拟好，由负责人核对并签发后才发出。
+        已超过整改期限，建议{{ thing.proposal }}。文稿已拟定，由负责人核对并签发后发出。
       </p>
     </template>
     <template #default="{ thing, reload }">

@@ -34,7 +34,7 @@ function stepOf({ state, proposal }: RowOf<'/api/problems'>) {
       target: { text: row => row.target + (row.importedOn ? '（历史导入）' : '') },
       mendBy: { text: row => (row.state === 'listed' || row.state === 'mended' ? null : row.mendBy) },
     }"
-    :empty="{ title: '清单上没有问题', detail: '检查查实的、行动中发现的自动列入；其他渠道发现的在这里登记，或者在“导入”中按表格录入。' }">
+    :empty="{ title: '清单中暂无问题', detail: '检查查实和行动中发现的问题自动列入；其他渠道发现的问题可在此登记，或在“导入”中按表格录入。' }">
     <template #actions="{ reload }">
       <el-button v-if="session.may('readCases')" @click="perform(() => download('/api/problems/standing/export', lastMonths))">月调度表</el-button>
       <el-button v-if="session.may('checkOrders')" @click="$router.push('/problems/import')">导入</el-button>
@@ -53,7 +53,7 @@ function stepOf({ state, proposal }: RowOf<'/api/problems'>) {
             <td>
               {{ plainText(one.owner) }}
               <RequestButton v-if="one.unmatched" path="/api/departments/spellings" word="对应到名录" size="small" permission="checkOrders"
-                :initial="() => ({ text: one.owner })" next="调度表里合为一行。" @done="unitStatus.reload()" />
+                :initial="() => ({ text: one.owner })" next="调度表中合为一行。" @done="unitStatus.reload()" />
             </td>
             <td>{{ one.listed }}</td><td>{{ one.closed }}</td><td>{{ one.open }}</td>
             <td :class="{ late: one.late }">{{ one.late }}</td><td>{{ one.pressed }}</td>

@@ -19,7 +19,7 @@ async function openForm() {
   file.value = await get(`/api/problems/${props.id}`)
   next.value = file.value.next.find(one => one.act === props.act)
   if (next.value && !next.value.blocked) open.value = true
-  else if (await confirmAction(next.value?.blocked ?? `现在不能由您${props.word}，请在问题的页面查看办理记录。`, '知道了')) emit('done')
+  else if (await confirmAction(next.value?.blocked ?? `您当前无法${props.word}，请在问题页面查看办理记录。`, '知道了')) emit('done')
 }
 </script>
 

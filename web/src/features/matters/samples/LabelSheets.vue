@@ -20,7 +20,7 @@ const labels = computed(() => (kind.value === 'bottle' ? bottles.value : instrum
 
 function addInstrument() {
   const [number, name] = [newInstrument.number.normalize('NFKC').trim(), newInstrument.name.trim()]
-  fault.value = !number || !name || !newInstrument.until ? '请填写仪器编号、名称和检定有效期。' : number.includes(':') ? '仪器编号里不能有冒号。' : ''
+  fault.value = !number || !name || !newInstrument.until ? '请填写仪器编号、名称和检定有效期。' : number.includes(':') ? '仪器编号中不能有冒号。' : ''
   if (fault.value) return
   instruments.value.push(instrumentLabel(number, newInstrument.until, name))
   newInstrument.number = ''
@@ -42,15 +42,15 @@ const print = () => window.print()
           <el-input v-model="newInstrument.number" :maxlength="20" aria-label="仪器编号" placeholder="仪器编号" />
           <el-input v-model="newInstrument.name" :maxlength="20" aria-label="仪器名称" placeholder="仪器名称" />
           <el-date-picker v-model="newInstrument.until" value-format="YYYY-MM-DD" aria-label="检定有效期至" placeholder="检定有效期至" />
-          <el-button @click="addInstrument">加一个</el-button>
-          <el-button :disabled="!instruments.length" @click="instruments.pop()">去掉最后一个</el-button>
+          <el-button @click="addInstrument">添加</el-button>
+          <el-button :disabled="!instruments.length" @click="instruments.pop()">删除最后一个</el-button>
         </template>
         <el-button type="primary" :disabled="!labels.length" @click="print">打印</el-button>
       </div>
       <p v-if="fault && kind === 'instrument'" class="fault" role="alert">{{ fault }}</p>
       <p class="hint">
-        A4 不干胶纸，每张 {{ onSheet }} 枚（63.5 × 38.1 毫米），按实际大小打印。{{ kind === 'bottle' ? '份数请选 1，也不要复印：每个瓶号只用一次。' : '重新检定后请换新标签。' }}
-        <template v-if="kind === 'instrument'">已经登记的装备，请在<RouterLink to="/equipment">装备台账</RouterLink>打印。</template>
+        A4 不干胶纸，每张 {{ onSheet }} 枚（63.5 × 38.1 毫米），按实际大小打印。{{ kind === 'bottle' ? '份数请选 1，请勿复印：每个瓶号仅限使用一次。' : '重新检定后请换新标签。' }}
+        <template v-if="kind === 'instrument'">已登记的装备，请在<RouterLink to="/equipment">装备台账</RouterLink>打印。</template>
       </p>
     </section>
     <LabelPaper :labels="labels" @printed="printCount++" />

@@ -96,7 +96,7 @@ async function fillForm(settled: Proposal[], files: ReadFile[]) {
       </p>
     </template>
     <template #aside>
-      <header><b>限值与判定</b><span class="quiet">只判定已确认的数值</span></header>
+      <header><b>限值与判定</b><span class="quiet">仅判定已确认的数值</span></header>
       <TrialVerdicts v-for="{ id, bottle, point } in bottles" :key="id" :sample-id="id" :title="`${bottle} · ${point}`" :rows="rowsOf(id)"
         @judged="trialByBottle[id] = $event" />
       <section v-if="trials.length" class="coming" aria-label="后续处理">

@@ -34,7 +34,7 @@ function chooseMethod(sample: Taken, id: string) {
   sample.details = withMethod(sample.details!, choices.value?.methods.find(one => one.id === id))
 }
 function bottleWarning(sample: Taken) {
-  if (isMistyped(bottleOf(sample.bottle))) return '校验位不对，请对照标签核对'
+  if (isMistyped(bottleOf(sample.bottle))) return '校验位不正确，请对照标签核对'
   return isDoubled(sample, samples.value!) ? '与另一个样品的瓶号相同' : ''
 }
 </script>
@@ -53,7 +53,7 @@ function bottleWarning(sample: Taken) {
       <MomentPicker :id="id" :model-value="taken.at" :clearable="false" @update:model-value="moment => { taken.at = moment ?? taken.at }" />
     </FormField>
     <FormField v-slot="{ id }" :field="`content.samples.${at}.point`" label="采样点位" required>
-      <el-select :id="id" :model-value="taken.point" filterable allow-create default-first-option placeholder="选排放口，或者输入点位"
+      <el-select :id="id" :model-value="taken.point" filterable allow-create default-first-option placeholder="选择排放口，或输入点位"
         @update:model-value="(point: string) => choosePoint(taken, point)">
         <el-option v-for="one in choices?.outlets" :key="one.id" :value="one.name" />
       </el-select>

@@ -45,15 +45,15 @@ const findOutdated = (sample: Sample) => (sample.state === 'reported' ? sample.n
     :looks="{ report: { primary: true }, issueNotice: { primary: true }, tell: { primary: !!work?.notice } }">
     <template #texts="{ thing }">
       <p v-if="thing.reused" class="doubt">
-        这个瓶号还用于其他样品，请凭封条号区分，并在案卷中说明。<RouterLink :to="{ path: '/samples', query: { q: thing.bottle } }">查看同号样品</RouterLink>
+        该瓶号还用于其他样品，请凭封条号区分，并在案卷中说明。<RouterLink :to="{ path: '/samples', query: { q: thing.bottle } }">查看同号样品</RouterLink>
       </p>
       <p v-if="thing.receipt?.seal === 'broken'" class="doubt">实验室接收时封条破损或不符，结果用作证据前请查明原因。</p>
       <p v-if="findOutdated(thing)" class="doubt">
-        {{ findOutdated(thing)!.day }} 告知的结果{{ findOutdated(thing)!.paperNumber ? `（${findOutdated(thing)!.paperNumber}）` : '' }}已经改变，请重新制作告知书并送达。
+        {{ findOutdated(thing)!.day }} 告知的结果{{ findOutdated(thing)!.paperNumber ? `（${findOutdated(thing)!.paperNumber}）` : '' }}已改变，请重新制作告知书并送达。
       </p>
       <p v-else-if="thing.state === 'reported'" class="doubt">结果尚未告知当事人。不论是否超标都要告知（《生态环境行政处罚办法》第二十九条）。</p>
       <div v-for="one in work?.thresholds" :key="one.working" class="doubt grave" role="alert">
-        <b>可能涉嫌犯罪：{{ one.name }}。</b>{{ one.working }}（{{ one.basis }}）。立案后须移送公安机关，或者写明不移送的理由。
+        <b>可能涉嫌犯罪：{{ one.name }}。</b>{{ one.working }}（{{ one.basis }}）。立案后须移送公安机关，或说明不移送的理由。
       </div>
       <template v-if="thing.reports.length">
         <h3 class="subheading">结果</h3>
@@ -77,7 +77,7 @@ const findOutdated = (sample: Sample) => (sample.state === 'reported' ? sample.n
         <RouterLink v-if="notice.paperId" :to="`/papers/${notice.paperId}`" class="gap">{{ notice.paperNumber }}</RouterLink>
         <a v-for="one in notice.files" :key="one.id" :href="linkOf(one)" target="_blank" rel="noopener">{{ plainText(one.name) }}</a>
       </p>
-      <p v-if="work?.notice"><RouterLink :to="`/papers/${work.notice.id}`">{{ work.notice.number }}</RouterLink> 已经制作。送达后点“告知当事人”，上传签收页。</p>
+      <p v-if="work?.notice"><RouterLink :to="`/papers/${work.notice.id}`">{{ work.notice.number }}</RouterLink> 已制作。送达后点击“告知当事人”，上传签收页。</p>
     </template>
     <template #default="{ thing }">
       <template v-if="thing.inspectionId">
@@ -91,13 +91,13 @@ const findOutdated = (sample: Sample) => (sample.state === 'reported' ? sample.n
           <StateTag v-bind="words.FieldSampleState[other.state]" class="state" /> {{ plainText(other.verdict?.results.join('；') ?? other.factors) }}
         </p>
       </template>
-      <p v-else class="hint">这是导入的监测结果，采样于 {{ shortText(thing.takenAt) }}。点“更正结果”可以补上报告和监测机构的证书。</p>
+      <p v-else class="hint">本记录为导入的监测结果，采样于 {{ shortText(thing.takenAt) }}。点击“更正结果”可补录报告和监测机构的证书。</p>
       <template v-if="record">
         <h3 class="subheading">本局实验室的记录</h3>
         <p>
           <RouterLink :to="`/lab-samples/${record.id}`">{{ plainText(record.laboratoryName) }} {{ record.number }}</RouterLink>
           <StateTag v-bind="words.LabSampleState[record.state]" class="state" />
-          <span v-if="record.state !== 'issued'" class="hint">报告签发后，结果自动登记到这里。</span>
+          <span v-if="record.state !== 'issued'" class="hint">报告签发后，结果自动登记到此处。</span>
           <span v-else-if="record.doubts">{{ plainText(record.doubts) }}</span>
         </p>
       </template>

@@ -17,7 +17,7 @@ async function openSample() {
   if (!code) return
   await perform(async () => {
     const [latest] = await get('/api/samples/of-bottle', { code })
-    if (!latest) throw new Problem(404, 'not-found', `没有瓶号为 ${code} 的样品`, isMistyped(code) ? '校验位不对，请核对瓶号。' : '笔录封存后才有样品；已经封存的，请核对瓶号。')
+    if (!latest) throw new Problem(404, 'not-found', `暂无瓶号为 ${code} 的样品`, isMistyped(code) ? '校验位不正确，请核对瓶号。' : '笔录封存后才会生成样品记录；如已封存，请核对瓶号。')
     await router.push(`/samples/${latest.id}`)
   })
 }
@@ -26,7 +26,7 @@ async function openSample() {
 <template>
   <ListPage name="samples" path="/api/samples" by-division search-for="瓶号、被检查人、笔录编号" :row-path="row => `/samples/${row.id}`"
     :shows="['bottle', 'target', 'state', 'outcome', 'doubts', 'holder', 'takenAt', 'point', 'factors']"
-    :empty="{ title: '没有样品', detail: '检查笔录封存后，其中登记的样品列在这里。', from: '/inspections' }">
+    :empty="{ title: '暂无样品', detail: '检查笔录封存后，其中登记的样品在此列出。', from: '/inspections' }">
     <template #actions>
       <el-input v-model="scannedText" class="scan" aria-label="扫码或输入瓶号" placeholder="扫码或输入瓶号，回车" :maxlength="100" @keydown.enter="openSample" />
       <el-button @click="router.push('/samples/labels')">打印标签</el-button>

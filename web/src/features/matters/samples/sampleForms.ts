@@ -46,7 +46,7 @@ function reportForm(sample: Sample, work: SampleWork | undefined): Partial<FormO
     adds: [
       ...sample.inspectionId ? [ownField('scan', '', 'rows', { required: false, control: reader })] : [],
       ...others.map(one =>
-        ownField(one.id, `样品 ${one.bottle} 的结果`, 'rows', { required: false, hint: '不在这份报告里的不填', control: rowsControl(one) })),
+        ownField(one.id, `样品 ${one.bottle} 的结果`, 'rows', { required: false, hint: '不在该报告中的项目无需填写', control: rowsControl(one) })),
     ],
     order: ['scan', 'rows', ...others.map(one => one.id), ...corrected ? ['correctedFor'] : []],
     more: entered => ({

@@ -46,16 +46,16 @@ function prefillAction(it: Sighting) {
               <RouterLink v-if="thing.enterpriseId" :to="`/sources/${thing.enterpriseId}`">污染源档案</RouterLink>
               <RouterLink :to="`/notebooks/${thing.notebookId}`">手机上的逐条记录</RouterLink>
             </p>
-            <p v-if="data.obstacle" class="caution">笔录没有入卷：{{ plainText(data.obstacle) }}</p>
+            <p v-if="data.obstacle" class="caution">笔录未入卷：{{ plainText(data.obstacle) }}</p>
             <div v-if="data.alike.length">
-              <h3>建档前请核对，是不是其中一家</h3>
+              <h3>建档前请核对，是否为以下单位之一</h3>
               <p v-for="one in data.alike" :key="one.id"><RouterLink :to="`/sources/${one.id}`">{{ plainText(one.name) }}</RouterLink>，{{ one.why }}</p>
             </div>
             <PhotoRow :ids="data.files.flatMap(one => one.shownId ?? [])" label="现场照片" />
             <a v-for="one in data.files.filter(file => !file.shownId)" :key="one.id" :href="`/api/files/${one.id}`" target="_blank" rel="noopener">
               录像或其他文件：{{ plainText(one.name) }}
             </a>
-            <p v-if="data.awaited" class="caution">还有 {{ data.awaited }} 份在手机里，没有传完。</p>
+            <p v-if="data.awaited" class="caution">还有 {{ data.awaited }} 份尚未从手机上传完毕。</p>
             <details v-if="data.text.length && !data.recordId" open>
               <summary>现场签字的笔录</summary>
               <template v-for="part in data.text" :key="part.title">

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import ListPage from '@/ui/ListPage.vue'
 
-const empty = { title: '暂无现场发现', detail: '执法人员和网格员在手机上点“现场发现”记下的，联网后列在这里。' }
+const empty = { title: '暂无现场发现', detail: '执法人员和网格员在手机上点击“现场发现”记录的问题，联网后在此列出。' }
 </script>
 
 <template>

@@ -9,6 +9,6 @@ const load = useLoad(() => get('/api/sightings', { clueId: props.clueId }))
 
 <template>
   <p v-for="one in load.data.value?.items" :key="one.id" class="gap-below">
-    <RouterLink :to="`/sightings/${one.id}`">来自现场发现{{ one.enterpriseId ? '' : '，还没有污染源档案，去建档' }}</RouterLink>
+    <RouterLink :to="`/sightings/${one.id}`">来自现场发现{{ one.enterpriseId ? '' : '，暂无污染源档案，建立档案' }}</RouterLink>
   </p>
 </template>

@@ -19,7 +19,7 @@ function scrollToArticle(place: number) {
 function findArticle() {
   const wantedNumber = halfWidth(typedNumber.value).trim().replace(/^第|条$/g, '')
   const place = articles.findIndex(({ number, label }) => String(number) === wantedNumber || label.slice(1).replace(/条$/, '') === wantedNumber)
-  notFoundText.value = place < 0 && wantedNumber ? '这个文本里没有这一条' : ''
+  notFoundText.value = place < 0 && wantedNumber ? '该文本中无此条' : ''
   if (place >= 0) scrollToArticle(place)
 }
 watch([list, () => at], () => { if (list.value && at) scrollToArticle(articles.findIndex(one => one.label === at)) })
@@ -27,7 +27,7 @@ watch([list, () => at], () => { if (list.value && at) scrollToArticle(articles.f
 
 <template>
   <div v-if="articles.length > 10" class="jump no-print">
-    <el-input v-model="typedNumber" placeholder="条号，回车跳到该条" aria-label="跳到第几条" class="number" @keydown.enter="findArticle" />
+    <el-input v-model="typedNumber" placeholder="输入条号后回车跳转" aria-label="跳转条号" class="number" @keydown.enter="findArticle" />
     <el-select v-if="headings.length > 1" placeholder="目录" aria-label="目录" filterable class="contents" @change="scrollToArticle">
       <el-option v-for="one in headings" :key="one.place" :value="one.place" :label="plainText(one.heading)" />
     </el-select>

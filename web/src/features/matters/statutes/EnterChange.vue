@@ -8,5 +8,5 @@ const { law = '', secondary } = defineProps<{ law?: string, secondary?: boolean 
 
 <template>
   <RequestButton path="/api/statute-changes" word="登记废止或暂停" verb="保存并查看影响范围" permission="confirmRules" opens="/statute-changes"
-    next="另一人核对后才生效" :secondary="secondary" :initial="() => ({ law })" :overrides="changeOverrides" />
+    next="另一人核对后生效" :secondary="secondary" :initial="() => ({ law })" :overrides="changeOverrides" />
 </template>

@@ -17,7 +17,7 @@ const [id, session] = [usePage().param('id'), useSession()]
     :facts="change => [
       ['涉及条文', change.articles ? `第${change.articles}条` : '整部法规'], ['起始日期', paperDate(change.firstDay)],
       ['暂停截止日期', change.kind === 'suspension' ? (change.lastDay ? paperDate(change.lastDay) : '未定') : null], ['取代它的法规', change.replacedBy],
-      ['依据文件', change.document], ['以它为依据的文书', change.keepsPapers ? '照常制作' : '引用该法规时停止制作'],
+      ['依据文件', change.document], ['以此为依据的文书', change.keepsPapers ? '照常制作' : '引用该法规时停止制作'],
       ['登记或最后修改', change.enteredByName], ['核对人', change.confirmedByName],
     ]"
     :initial="change => ({ ...change })" :overrides="() => changeOverrides"

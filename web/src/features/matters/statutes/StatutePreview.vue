@@ -29,7 +29,7 @@ function findDifferences(lines: readonly string[], other: readonly string[]) {
   <LoadState :load="load">
     <template #default="{ data }">
       <p v-if="data.correctionId" class="box near">
-        <RouterLink :to="`/statute-texts/${data.correctionId}`"><b>打开更正稿 ›</b></RouterLink> 在更正稿里修改，另一人核对后替换这个文本。
+        <RouterLink :to="`/statute-texts/${data.correctionId}`"><b>打开更正稿 ›</b></RouterLink> 在更正稿中修改，另一人核对后替换该文本。
       </p>
       <div v-if="data.faults.length" class="box bad" role="alert">
         <b>补全后才能启用</b><p v-for="one in data.faults" :key="one">{{ plainText(one) }}</p>
@@ -37,16 +37,16 @@ function findDifferences(lines: readonly string[], other: readonly string[]) {
       <div v-if="data.remarks.length" class="box near"><b>核对时请注意</b><p v-for="one in data.remarks" :key="one">{{ plainText(one) }}</p></div>
       <LawImpact v-if="session.may('readCases')" :of="{ text: text.id }" />
       <template v-if="data.differences.length">
-        <h3 class="subheading">案由库有 {{ data.differences.length }} 处与这个文本不一致</h3>
+        <h3 class="subheading">案由库有 {{ data.differences.length }} 处与该文本不一致</h3>
         <CauseDifferences :differences="data.differences" />
       </template>
       <template v-if="data.against">
-        <h3 class="subheading">与现用的版本（{{ paperDate(data.against) }}起施行）相比：新增 {{ data.added }} 条，{{ data.changes.length }} 条有改动或者没有了</h3>
+        <h3 class="subheading">与现行版本（{{ paperDate(data.against) }}起施行）相比：新增 {{ data.added }} 条，{{ data.changes.length }} 条有改动或已删除</h3>
         <details v-for="one in data.changes" :key="one.label" :open="data.changes.length <= 5">
-          <summary>{{ one.label }}{{ one.now.length ? '' : '（这个文本里没有）' }}</summary>
+          <summary>{{ one.label }}{{ one.now.length ? '' : '（该文本中无此条）' }}</summary>
           <div class="both">
             <div><span class="hint">现用</span><ArticleWords :paragraphs="one.was" :words="findDifferences(one.was, one.now)" /></div>
-            <div v-if="one.now.length"><span class="hint">这个文本</span><ArticleWords :paragraphs="one.now" :words="findDifferences(one.now, one.was)" /></div>
+            <div v-if="one.now.length"><span class="hint">该文本</span><ArticleWords :paragraphs="one.now" :words="findDifferences(one.now, one.was)" /></div>
           </div>
         </details>
       </template>

@@ -32,10 +32,10 @@ function copyAnswer(text: string) {
     <form class="in-row" @submit.prevent="askQuestion">
       <h2>问助手</h2>
       <el-input v-model="question" class="words" maxlength="200" aria-label="法规问题" placeholder="例如：企业到期不交罚款怎么办？" />
-      <el-date-picker v-model="day" type="date" value-format="YYYY-MM-DD" aria-label="行为日期" placeholder="行为日期，不填按今天" />
+      <el-date-picker v-model="day" type="date" value-format="YYYY-MM-DD" aria-label="行为日期" placeholder="行为日期，默认为今天" />
       <el-button type="primary" native-type="submit" :disabled="!question.trim() || assistant.busy.value">提问</el-button>
     </form>
-    <p v-if="!reply" class="hint">只依据已导入的条文回答。问题会发给模型，请不要写举报人和保密案件的情况。</p>
+    <p v-if="!reply" class="hint">仅依据已导入的条文回答。问题将发送给模型，请勿填写举报人和保密案件的情况。</p>
     <AssistantProgress :asking="assistant" />
     <div v-if="reply" class="pair">
       <div>
@@ -45,7 +45,7 @@ function copyAnswer(text: string) {
       </div>
       <section class="articles" aria-label="条文原文" tabindex="0">
         <h3 class="gap-around">条文原文（{{ paperDate(reply.day) }}有效，{{ reply.articles.length }} 条）</h3>
-        <p class="hint">由系统检索，不经模型改写。可能有遗漏，也可能有无关的。</p>
+        <p class="hint">由系统检索，不经模型改写。可能有遗漏，也可能包含无关条文。</p>
         <article v-for="(hit, at) in reply.articles" :key="at">
           <RouterLink :to="readPath(hit.law, hit.inForceFrom, hit.article.label)"><b>{{ plainText(hit.law) }} {{ hit.article.label }}</b></RouterLink>
           <ArticleWords :paragraphs="hit.article.paragraphs" />

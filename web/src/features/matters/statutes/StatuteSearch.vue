@@ -22,10 +22,10 @@ watch(() => query, () => delayedSearch.start())
   <LoadState :load="load">
     <template #default="{ data }">
       <section class="card" aria-label="检索结果">
-        <p v-if="data.absent.length" class="stressed caution gap-below">{{ plainText(data.absent.join('、')) }}：系统里没有原文。请核对条号，或者请法制审核导入。</p>
+        <p v-if="data.absent.length" class="stressed caution gap-below">{{ plainText(data.absent.join('、')) }}：法规库未收录原文。请核对条号，或请法制审核导入。</p>
         <p class="hint" role="status">
-          <template v-if="!data.hits.length">已有的条文里没有找到。没有导入的法规查不到，不等于没有规定。</template>
-          <template v-else-if="data.partly">没有全部相符的，下面是部分相符的。</template>
+          <template v-if="!data.hits.length">已收录的条文中未找到。未导入的法规无法检索，不代表没有规定。</template>
+          <template v-else-if="data.partly">未找到完全相符的条文，以下为部分相符的结果。</template>
           <template v-else>找到 {{ data.total }} 条{{ data.total > data.hits.length ? `，列出最相符的 ${data.hits.length} 条` : '' }}，现行的在前。</template>
         </p>
         <article v-for="(hit, at) in data.hits.slice(0, shownCount)" :key="at">
@@ -36,7 +36,7 @@ watch(() => query, () => delayedSearch.start())
           <p v-if="hit.causes.length" class="hint">案由：{{ plainText(hit.causes.slice(0, 4).join('；')) }}{{ hit.causes.length > 4 ? '等' : '' }}</p>
           <ArticleWords :paragraphs="hit.article.paragraphs" :words="data.words" />
         </article>
-        <el-button v-if="data.hits.length > shownCount" @click="shownCount += pageSize">再看更多</el-button>
+        <el-button v-if="data.hits.length > shownCount" @click="shownCount += pageSize">查看更多</el-button>
       </section>
     </template>
   </LoadState>

@@ -29,7 +29,7 @@ useLive(['statute-texts', 'statute-changes'], () => void load.reload())
   <div class="shelf">
     <header class="card">
       <PageTitle />
-      <el-input v-model="query" size="large" clearable maxlength="200" aria-label="检索法规" placeholder="关键词、俗称或者条号，例如：未批先建、危废 标志、法典第1178条" />
+      <el-input v-model="query" size="large" clearable maxlength="200" aria-label="检索法规" placeholder="关键词、俗称或条号，例如：未批先建、危废 标志、法典第1178条" />
     </header>
     <StatuteQuestion v-if="assistantOn" v-show="!query.trim()" />
     <StatuteSearch v-if="query.trim()" :query="query" />
@@ -56,7 +56,7 @@ useLive(['statute-texts', 'statute-changes'], () => void load.reload())
                 <StateTag :word="`不一致 ${data.check.differences.length} 处`" :tone="data.check.differences.length ? 'bad' : 'paused'" />
                 <StateTag :word="`缺原文，未核对 ${numberText(data.check.unchecked)} 处`" :tone="data.check.unchecked ? 'near' : 'paused'" />
               </div>
-              <p class="hint">核对的是：所引的条、款、项是否存在，罚款幅度是否写在所引的款里。适用条件和其他处罚仍要由法制审核对照原文。</p>
+              <p class="hint">核对范围：所引的条、款、项是否存在，罚款幅度是否写在所引的款中。适用条件和其他处罚仍须由法制审核对照原文。</p>
               <CauseDifferences v-if="data.check.differences.length" :differences="data.check.differences" />
               <details v-if="data.check.uncovered.length">
                 <summary class="gap-above">有 {{ data.check.uncovered.length }} 处罚则暂无案由（其中可能有其他部门的职责）</summary>
@@ -73,13 +73,13 @@ useLive(['statute-texts', 'statute-changes'], () => void load.reload())
                   </li>
                 </ul>
               </section>
-              <section v-if="data.check.missing.length" class="card" aria-label="还缺原文的法规">
-                <h2>案由库引用、还缺原文的法规（{{ data.check.missing.length }}）</h2>
-                <p class="hint">导入之前，文书只写条款号，不引原文。</p>
+              <section v-if="data.check.missing.length" class="card" aria-label="缺少原文的法规">
+                <h2>案由库引用但缺少原文的法规（{{ data.check.missing.length }}）</h2>
+                <p class="hint">导入前，文书仅列条款号，不引用原文。</p>
                 <ul>
                   <li v-for="law in data.check.missing" :key="law.name">
                     <span>{{ plainText(law.title) }}</span>
-                    <span class="hint">{{ law.repealed ? '只用于以前的行为 · ' : '' }}{{ law.causes }} 个案由</span>
+                    <span class="hint">{{ law.repealed ? '仅适用于此前的行为 · ' : '' }}{{ law.causes }} 个案由</span>
                   </li>
                 </ul>
               </section>

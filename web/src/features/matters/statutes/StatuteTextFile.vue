@@ -17,7 +17,7 @@ const id = usePage().param('id')
       ['制定机关', text.issuer], ['导入或最后修改', text.enteredByName], ['核对人', text.confirmedByName],
     ]"
     :initial="({ title, name, firstDay, lastDay, whole, issuer, document }) => ({ title, name, firstDay, lastDay, whole, issuer, document })"
-    :looks="{ confirm: { primary: true, confirm: '已经对照原文核对过吗？启用后，文书将引用其中的条文。' }, withdraw: { danger: true } }">
+    :looks="{ confirm: { primary: true, confirm: '是否已对照原文核对？启用后，文书将引用其中的条文。' }, withdraw: { danger: true } }">
     <template #default="{ thing }"><StatutePreview :key="thing.version" :text="thing" /></template>
   </WorkflowPage>
 </template>

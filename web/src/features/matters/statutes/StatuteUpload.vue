@@ -40,7 +40,7 @@ async function importFiles(list?: FileList | null) {
       @change="importFiles(input?.files)">
     <el-button type="primary" :loading="pendingCount > 0" @click="input?.click()">导入法规文件</el-button>
     <el-button @click="isPasteOpen = true">粘贴条文</el-button>
-    <span class="hint">从国家法律法规数据库下载的 Word 文档，或者网页、文本文件。可以一次选择或者拖入多个，每个不超过 {{ sizeText(largest) }}。</span>
+    <span class="hint">从国家法律法规数据库下载的 Word 文档，或网页、文本文件。可一次选择或拖入多个，每个不超过 {{ sizeText(largest) }}。</span>
   </div>
   <ul class="unmarked" aria-live="polite">
     <li v-for="({ name, brought, fault }, at) in uploads" :key="at">
@@ -50,11 +50,11 @@ async function importFiles(list?: FileList | null) {
         <span class="hint">{{ brought.articles }} 条。{{ brought.faults[0] }}</span>
       </template>
       <template v-else>
-        <StateTag :word="fault ? '没有导入' : '正在读取'" :tone="fault ? 'bad' : 'blue'" /> {{ plainText(name) }} <span class="hint">{{ fault }}</span>
+        <StateTag :word="fault ? '未导入' : '正在读取'" :tone="fault ? 'bad' : 'blue'" /> {{ plainText(name) }} <span class="hint">{{ fault }}</span>
       </template>
     </li>
   </ul>
-  <RequestForm v-model:open="isPasteOpen" path="/api/statute-texts" title="粘贴条文" verb="保存并预览" next="另一人核对后才能引用"
+  <RequestForm v-model:open="isPasteOpen" path="/api/statute-texts" title="粘贴条文" verb="保存并预览" next="另一人核对后方可引用"
     @done="answer => $router.push(`/statute-texts/${(answer as ImportResult).id}`)" />
 </template>
 

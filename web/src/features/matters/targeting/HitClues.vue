@@ -18,6 +18,6 @@ useLive(['clues', 'findings'], () => void reload())
       <RouterLink :to="`/clues/${clue.id}`">{{ clue.number }}</RouterLink> <StateTag v-bind="words.ModelVerdict[clue.verdict]" />
     </span>
     <RequestButton v-if="!data.blocked" :path="`/api/model-clues/of-hit/${id}`" word="转为线索" permission="registerClues" size="small"
-      next="以这一项发现登记线索，立案审查期限从今天起算。" @done="reload" />
+      next="以该项发现登记线索，立案审查期限自今日起算。" @done="reload" />
   </p>
 </template>

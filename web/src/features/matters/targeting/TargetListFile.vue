@@ -25,13 +25,13 @@ useLive(['target-lists', 'tasks'], () => void picksLoad.reload())
     <template #default="{ thing }">
       <LoadState :load="picksLoad">
         <template #default="{ data }">
-          <p v-if="data.withheld" class="hint">有 {{ data.withheld }} 家尚未检查，到达现场以前只对承办人和负责人显示。</p>
+          <p v-if="data.withheld" class="hint">有 {{ data.withheld }} 家尚未检查，到达现场前仅对承办人和负责人显示。</p>
           <el-table v-if="data.picks.length" :data="data.picks" size="small" class="picks">
-            <TableColumn v-slot="{ row }" :of="data.picks" label="企业和当时的理由" min-width="330">
+            <TableColumn v-slot="{ row }" :of="data.picks" label="企业及入选理由" min-width="330">
               <RouterLink :to="`/sources/${row.enterpriseId}`" class="firm">{{ plainText(row.name) }}</RouterLink>
               <ReasonList :reasons="row.reasons" />
             </TableColumn>
-            <TableColumn v-slot="{ row }" :of="data.picks" label="预计发现问题的可能" width="240">
+            <TableColumn v-slot="{ row }" :of="data.picks" label="预计发现问题的概率" width="240">
               <StateTag v-bind="words.PickWay[row.way]" /> <span class="hint">第 {{ row.place }} 名</span>
               <ChanceBand :chance="row.chance" :tone="words.PickWay[row.way].tone" />
             </TableColumn>
@@ -39,13 +39,13 @@ useLive(['target-lists', 'tasks'], () => void picksLoad.reload())
               <RouterLink v-if="row.task" :to="`/tasks/${row.task.id}`" :title="row.task.number">
                 {{ row.task.found === null ? words.TaskState[row.task.state].word : row.task.found ? '发现问题' : '未发现问题' }}
               </RouterLink>
-              <span v-else class="hint">{{ row.leftFor ? `未发起：${row.leftFor}` : thing.state === 'started' ? '不能查看' : '未下达' }}</span>
+              <span v-else class="hint">{{ row.leftFor ? `未发起：${row.leftFor}` : thing.state === 'started' ? '无权查看' : '未下达' }}</span>
             </TableColumn>
           </el-table>
           <p class="hint">
-            随机部分从当时可以检查的 {{ data.pool }} 家中抽取，种子 <code>{{ thing.seed }}</code>。
-            <b>{{ data.drawnAlike ? '刚才按种子重新抽取，结果相同。' : '刚才按种子重新抽取，结果不同，请报告审计管理员。' }}</b>
-            <button type="button" class="as-link" @click="perform(() => download(`/api/target-lists/${id}/pool`))">下载抽取范围</button>：SHA-256 最小的几行就是抽中的企业。
+            随机部分从当时可检查的 {{ data.pool }} 家中抽取，种子 <code>{{ thing.seed }}</code>。
+            <b>{{ data.drawnAlike ? '已按种子重新抽取，结果一致。' : '已按种子重新抽取，结果不一致，请报告审计管理员。' }}</b>
+            <button type="button" class="as-link" @click="perform(() => download(`/api/target-lists/${id}/pool`))">下载抽取范围</button>：SHA-256 最小的几行即为抽中的企业。
           </p>
         </template>
       </LoadState>

@@ -63,12 +63,12 @@ watch([() => model.value.visitOn, () => model.value.devices.join() || 'none'], a
 
 <template>
   <div class="two">
-    <FormField v-slot="{ id }" field="visitOn" label="检查日期" required hint="只列出当日证件有效、不在假、培训未超期、没有申报回避的执法人员。">
+    <FormField v-slot="{ id }" field="visitOn" label="检查日期" required hint="仅列出当日证件有效、未休假、培训未超期、未申报回避的执法人员。">
       <el-date-picker :id="id" v-model="model.visitOn" type="date" value-format="YYYY-MM-DD" :clearable="false" />
       <p v-if="model.visitOn < today()" class="past fault small-text" role="alert">检查日期不能早于今天。</p>
     </FormField>
-    <FormField v-slot="{ id }" field="devices" label="所需装备" hint="选了装备的，每人至少会操作其中一种，两人合起来全部会操作。">
-      <el-select :id="id" v-model="model.devices" multiple filterable placeholder="不需要专门的装备">
+    <FormField v-slot="{ id }" field="devices" label="所需装备" hint="如选择装备，每人须至少会操作其中一种，且两人合计能操作全部装备。">
+      <el-select :id="id" v-model="model.devices" multiple filterable placeholder="无需专用装备">
         <el-option-group v-for="{ label, some } in sortDevices(offers?.devices ?? task.devices, `${task.title} ${task.facts}`)" :key="label" :label="label">
           <el-option v-for="one in some" :key="one.code" :value="one.code" :label="one.name">
             {{ one.name }}<span v-if="one.officers !== undefined" class="hint right">{{ one.officers }} 人可派</span>
@@ -79,7 +79,7 @@ watch([() => model.value.visitOn, () => model.value.devices.join() || 'none'], a
   </div>
   <FormField v-for="part in ([['lead', '主办人'], ['second', '协办人']] as const)" :key="part[0]" v-slot="{ id }" :field="part[0]" :label="part[1]" required>
     <el-select :id="id" :model-value="model[part[0]]" filterable clearable value-on-clear="" placeholder="请选择"
-      :no-data-text="offers ? '当日没有可派的持证人员' : '正在查询'" @update:model-value="(person: string) => chooseOfficer(part[0], person)">
+      :no-data-text="offers ? '当日无可派的持证人员' : '正在查询'" @update:model-value="(person: string) => chooseOfficer(part[0], person)">
       <el-option v-for="one in offers?.officers ?? []" :key="one.personId" :value="one.personId" :label="`${one.name} · ${one.unit}`"
         :disabled="clashes(one, part[0])">
         <span>{{ plainText(one.name) }} · {{ one.unit }}</span>
@@ -87,19 +87,19 @@ watch([() => model.value.visitOn, () => model.value.devices.join() || 'none'], a
       </el-option>
     </el-select>
   </FormField>
-  <p v-if="isProposedPair" class="hint">已推荐两名持证人员：属地的、当日任务少的优先。可以改选。</p>
-  <p v-if="offers?.visits" class="hint">这家企业当年已安排检查 {{ offers.visits.made }} 次，上限 {{ offers.visits.cap }} 次。</p>
+  <p v-if="isProposedPair" class="hint">已推荐两名持证人员：属地及当日任务较少的人员优先。可改选。</p>
+  <p v-if="offers?.visits" class="hint">该企业当年已安排检查 {{ offers.visits.made }} 次，上限 {{ offers.visits.cap }} 次。</p>
   <p v-if="offers && task.drawn.length" class="hint">
-    双随机抽中：{{ plainText(task.drawn.map(one => `${one.name}${isAvailable(one.personId) ? '' : '（当日不能派）'}`).join('、')) }}。改派他人的，请在{{
-      again ? '理由' : '交代事项' }}中写明原因。
+    双随机抽中：{{ plainText(task.drawn.map(one => `${one.name}${isAvailable(one.personId) ? '' : '（当日不可派）'}`).join('、')) }}。如改派他人，请在{{
+      again ? '理由' : '交代事项' }}中填写原因。
   </p>
   <p v-if="excludedText" class="hint">未列出：{{ plainText(excludedText) }}</p>
   <template v-if="!again">
     <FormField v-slot="{ id }" field="instruction" label="交代事项"><el-input :id="id" v-model="model.instruction" type="textarea" :rows="2" /></FormField>
-    <FormField v-slot="{ id }" field="partners" label="协同单位" hint="联合检查、跨区域检查时填写，写进检查审批表。">
+    <FormField v-slot="{ id }" field="partners" label="协同单位" hint="联合检查、跨区域检查时填写，将写入检查审批表。">
       <NamePicker :id="id" v-model="model.partners" picks="units" />
     </FormField>
-    <FormField v-slot="{ id }" field="samplers" label="采样人员" hint="监测站一同前往的填写。"><NamePicker :id="id" v-model="model.samplers" picks="people" /></FormField>
+    <FormField v-slot="{ id }" field="samplers" label="采样人员" hint="监测站一同前往时填写。"><NamePicker :id="id" v-model="model.samplers" picks="people" /></FormField>
   </template>
 </template>
 

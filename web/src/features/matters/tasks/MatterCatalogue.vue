@@ -12,7 +12,7 @@ const load = useLoad(() => get('/api/tasks/matters', {}))
 <template>
   <div class="card">
     <PageTitle />
-    <p class="hint">年度计划按它编制；任务带上哪些事项，现场检查表就合并哪些问题。本单位的目录在<RouterLink to="/local-rules">本地规则</RouterLink>中用表格导入。</p>
+    <p class="hint">年度计划据此编制；现场检查表按任务所含事项合并生成。本单位的目录在<RouterLink to="/local-rules">本地规则</RouterLink>中用表格导入。</p>
     <LoadState :load="load">
       <template #default="{ data }">
         <el-table :data="data">

@@ -41,7 +41,7 @@ const fields = computed(() => fieldsIn({
   order: ['enterpriseId', 'offSite', 'matters'],
   overrides: {
     enterpriseId: props.source ? null : {},
-    offSite: { hint: isExempt.value ? '这家企业在正面清单内，没有线索的不到现场。' : '' },
+    offSite: { hint: isExempt.value ? '该企业在正面清单内，无线索时不开展现场检查。' : '' },
     matters: { choices: Object.fromEntries(matters.value.map(one => [one.code, `${one.name}${one.concerns ? '' : '（一般不适用）'}`])) },
     element: { kind: 'radio', choices: choicesFrom(clueOptions.data.value?.elements) },
     matter: { required: !model.value.matters.length },
@@ -56,7 +56,7 @@ async function save() {
 
 <template>
   <ActionDialog v-model="model" v-model:open="open" :title="source ? `派发检查：${source.name}` : '新建任务'" verb="发起任务"
-    :next="model.offSite ? '执法人员看数据和材料，不占用检查次数。' : '任务列入待派发，接着选择检查日期和两名执法人员。'" :save="save" :check="now => validateFields(fields, now)">
+    :next="model.offSite ? '执法人员查阅数据和材料，不占用检查次数。' : '任务列入待派发，请继续选择检查日期和两名执法人员。'" :save="save" :check="now => validateFields(fields, now)">
     <RequestFields v-model="model" :fields="fields">
       <template #offSite>
         <el-radio-group v-model="model.offSite" aria-label="检查方式" :disabled="isExempt">

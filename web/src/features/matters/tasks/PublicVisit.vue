@@ -19,7 +19,7 @@ async function rateVisit(rating: keyof typeof words.VisitRating) {
     await call('POST', `/api/public/visits/${code}/rate`, { rating, remark: remark.value || null })
     fault.value = ''
   }
-  catch (thrown) { fault.value = thrown instanceof Problem ? thrown.title : '没有发出，请稍后再试。' }
+  catch (thrown) { fault.value = thrown instanceof Problem ? thrown.title : '提交失败，请稍后再试。' }
   await load.reload()
 }
 </script>
@@ -29,7 +29,7 @@ async function rateVisit(rating: keyof typeof words.VisitRating) {
     <template #default="{ data }">
       <article>
         <h1>{{ data.agency }}的检查</h1>
-        <p class="ok">已经审批{{ data.approval ? `，${data.approval}` : '' }}</p>
+        <p class="ok">已审批{{ data.approval ? `，${data.approval}` : '' }}</p>
         <dl class="term-list">
           <dt>检查对象</dt><dd>{{ plainText(data.target) }}</dd>
           <dt>检查日期</dt><dd>{{ dayText(data.on) }}</dd>
@@ -37,12 +37,12 @@ async function rateVisit(rating: keyof typeof words.VisitRating) {
           <dt>检查人员</dt><dd><p v-for="one in data.visitors" :key="one.certificate" class="gap-below">
             <b>{{ plainText(one.name) }}</b>，{{ one.unit }}<br>执法证号 {{ one.certificate }}</p></dd>
         </dl>
-        <p class="hint">请核对执法证件；人员不符、没有出示证件的，可以拒绝检查并拨打 12369。</p>
+        <p class="hint">请核对执法证件；如人员不符、未出示证件，可拒绝检查并拨打 12369。</p>
         <section v-if="data.over">
           <h2>对本次检查的评价</h2>
           <p v-if="data.rating">您的评价：{{ words.VisitRating[data.rating].word }}</p>
           <template v-else>
-            <textarea v-model="remark" rows="2" maxlength="500" aria-label="说明" placeholder="可以写明情况，也可以不写" />
+            <textarea v-model="remark" rows="2" maxlength="500" aria-label="说明" placeholder="情况说明（选填）" />
             <p class="ways in-row"><button v-for="[key, { word }] in ratings" :key="key" type="button" @click="rateVisit(key)">{{ word }}</button></p>
           </template>
           <p v-if="fault" role="alert" class="fault">{{ fault }}</p>

@@ -72,7 +72,7 @@ const reassign = () => {
     <DispatchForm v-model="dispatch" :task="task" />
   </ActionDialog>
   <ActionDialog v-else-if="act === 'reassign'" v-model="dispatch" v-model:open="isOpen" :title="`改派任务 ${task.number}`" verb="改派"
-    next="换下的人员不再承办，新的两人重新接受任务。" :save="reassign" :check="checkCrew" @done="emit('done')">
+    next="被替换的人员不再承办，新指定的两人须重新接受任务。" :save="reassign" :check="checkCrew" @done="emit('done')">
     <DispatchForm v-model="dispatch" :task="task" again />
     <FormField v-slot="{ id }" field="reason" label="改派的理由" required><el-input :id="id" v-model="dispatch.reason" type="textarea" :rows="2" /></FormField>
   </ActionDialog>

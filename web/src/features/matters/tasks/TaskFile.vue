@@ -49,7 +49,7 @@ const acts = computed(() => actionButtons(load.data.value?.next, {
   fill: { primary: true },
   approveExtra: { primary: true, confirm: '批准超过年度上限的检查？申请的理由见“办理记录”。' },
   close: { primary: true },
-  remote: { confirm: '不到现场，改为看监测数据、信用和企业提交的材料？' },
+  remote: { confirm: '确认不开展现场检查，改为查阅监测数据、信用和企业提交的材料？' },
   dismiss: { danger: true },
 }))
 // A user who has just planned a check, or was notified of a recusal, goes straight to the dialog for choosing the officers.
@@ -66,7 +66,7 @@ const hasOwnAction = computed(() => rankActions(acts.value, load.data.value?.pro
 async function runAction(key: string) {
   const task = load.data.value!
   if (key === 'approveExtra') {
-    await doing(() => call('POST', `/api/tasks/${id}/approve-extra`, { version: task.version }), '已批准，可以派发')
+    await doing(() => call('POST', `/api/tasks/${id}/approve-extra`, { version: task.version }), '已批准，可派发')
     await load.reload()
   }
   else if (key === 'remote') {
@@ -150,7 +150,7 @@ async function runAction(key: string) {
             <p v-for="line in form.lines" :key="line" class="text">{{ plainText(line) }}</p>
           </div>
           <p v-if="data.sameSite.length" class="note same">
-            这家企业还有待派发的任务，可以一次查完：<template v-for="(one, at) in data.sameSite" :key="one.id">{{ at ? '、' : '' }}<RouterLink :to="`/tasks/${one.id}`">
+            该企业还有待派发的任务，可合并检查：<template v-for="(one, at) in data.sameSite" :key="one.id">{{ at ? '、' : '' }}<RouterLink :to="`/tasks/${one.id}`">
               {{ one.number }}</RouterLink></template>
           </p>
           <div v-if="data.stages.length" class="stages">
@@ -168,7 +168,7 @@ async function runAction(key: string) {
         </template>
         <template #section-crew>
           <p v-if="!data.crew.length && data.importedOn" class="hint">未记载。</p>
-          <p v-else-if="!data.crew.length" class="hint">尚未派人。派发时只列出检查当日证件有效、没有利害关系的执法人员。</p>
+          <p v-else-if="!data.crew.length" class="hint">尚未派发。派发时仅列出检查当日证件有效、无利害关系的执法人员。</p>
           <el-table v-else :data="data.crew" size="small">
             <TableColumn v-slot="{ row }" :of="data.crew" label="姓名">{{ row.name }}</TableColumn>
             <TableColumn v-slot="{ row }" :of="data.crew" label="执法证号">{{ row.certificate || '未记载' }}</TableColumn>
@@ -182,7 +182,7 @@ async function runAction(key: string) {
           <p v-if="data.samplers">采样人员：{{ plainText(data.samplers) }}</p>
           <figure v-if="data.hasDoorCode" class="door">
             <img :src="`/api/tasks/${id}/door-code`" alt="入企检查码" width="150" height="150">
-            <figcaption>进门时请企业扫码：核对人员和检查事项，查完可以评价。</figcaption>
+            <figcaption>入企时请企业扫码：核对人员和检查事项，检查结束后可评价。</figcaption>
           </figure>
           <PaperLinks :papers="data.papers" :reissued="['DOC02', 'DOC03']" />
           <p v-if="data.visitOn" class="hint day">
@@ -192,7 +192,7 @@ async function runAction(key: string) {
         <template #section-outing><OutingPanel :task-id="id" :division="data.division" :target="data.target" /></template>
         <template #section-advice><MatterAdvice :matter="id" /></template>
         <template #section-looks>
-          <p class="hint">到达现场以前，这项任务只对承办人、发起人和负责人显示。在任务页、列表、地图或者导出的表格里看到它的人，每人每天记一次。</p>
+          <p class="hint">到达现场前，该任务仅对承办人、发起人和负责人显示。通过任务页、列表、地图或导出表格查看该任务的人员，每人每天记录一次。</p>
           <el-table v-if="data.looks?.length" :data="data.looks" size="small">
             <TableColumn v-slot="{ row }" :of="data.looks" label="姓名">{{ plainText(row.name) }}</TableColumn>
             <TableColumn v-slot="{ row }" :of="data.looks" label="岗位">{{ plainText(row.post) }}</TableColumn>
@@ -200,7 +200,7 @@ async function runAction(key: string) {
           </el-table>
         </template>
         <template #section-result>
-          <p v-if="!data.feedbackAt" class="hint">笔录封存后，结果自动反馈到这里。</p>
+          <p v-if="!data.feedbackAt" class="hint">笔录封存后，结果自动反馈到此处。</p>
           <el-descriptions v-else :column="1" border size="small">
             <el-descriptions-item v-if="data.found !== null" label="结果">
               <StateTag :word="data.found ? '查实' : '未发现违法行为'" :tone="data.found ? 'bad' : 'good'" />

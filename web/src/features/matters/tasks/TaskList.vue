@@ -39,7 +39,7 @@ const resultOf = (row: Row) => (row.found !== null ? (row.found ? '发现问题'
   : row.state === 'awaitingResults' ? '待监测结果' : row.state === 'closed' ? '未记载' : '未反馈')
 function describeWait(row: Row) {
   const days = Math.floor((Date.now() - toMillis(row.stepSince)) / DAY)
-  return row.waitsFor === '无' ? null : days ? `${days} 天` : '不到 1 天'
+  return row.waitsFor === '无' ? null : days ? `${days} 天` : '不足 1 天'
 }
 const looks = {
   target: { minWidth: 170, text: (row: Row) => row.target.replace(/(股份)?有限(责任)?公司$/, '') },
@@ -62,7 +62,7 @@ const pages = [
   <ListPage ref="list" dense name="tasks" path="/api/tasks" search-for="企业、事由、编号" :row-path="row => `/tasks/${row.id}`"
     :row-title="row => row.number" :states="states" :shows="shownColumns" :looks="looks"
     :behind="['mine', 'late', 'out', 'notDue', 'ownLevel']"
-    :empty="{ title: '暂无任务', detail: '任务来自线索、举报、双随机抽查和专项行动，或者由负责派发的人新建，交两名持证执法人员办理。' }">
+    :empty="{ title: '暂无任务', detail: '任务来自线索、举报、双随机抽查和专项行动，或由负责派发的人员新建，交两名持证执法人员办理。' }">
     <template #filters="{ filter }"><TaskFilters :filter="filter" @set="conditions => Object.assign(filter, conditions)" /></template>
     <template #more="{ filter }">
       <el-select v-if="counties.length > 1" :model-value="counties.find(one => one.code === divisions.chosen)?.code" clearable placeholder="全部区县"
@@ -70,7 +70,7 @@ const pages = [
       <el-checkbox v-model="filter.mine" true-value="true" false-value="">我承办的</el-checkbox>
       <el-checkbox v-model="filter.late" true-value="true" false-value="">本环节逾期</el-checkbox>
       <el-checkbox v-model="filter.out" true-value="true" false-value="">今天在外</el-checkbox>
-      <el-checkbox v-if="filter.notDue" v-model="filter.notDue" true-value="true" false-value="">尚未到期的</el-checkbox>
+      <el-checkbox v-if="filter.notDue" v-model="filter.notDue" true-value="true" false-value="">尚未到期</el-checkbox>
       <el-checkbox v-model="filter.ownLevel" true-value="true" false-value="">仅本级</el-checkbox>
     </template>
     <template #actions>

@@ -27,11 +27,11 @@ function noteOf({ key, count, late, found, since, lastVisit, parts }: Stage): { 
   const returnedCount = parts.find(part => part.state === 'returned')?.count
   const days = since ? Math.floor((Date.now() - toMillis(since)) / DAY) : 0
   if (count === 0) return { text: '没有' }
-  if (key === 'ended') return { text: found ? `其中 ${found} 项发现问题` : '没有发现问题的' }
-  if (late) return { text: `${late} 项已逾期${key === 'toReview' && days ? `，最久已等 ${days} 天` : ''}`, tone: 'bad' }
+  if (key === 'ended') return { text: found ? `其中 ${found} 项发现问题` : '未发现问题的任务' }
+  if (late) return { text: `${late} 项已逾期${key === 'toReview' && days ? `，最长已等待 ${days} 天` : ''}`, tone: 'bad' }
   if (returnedCount) return { text: `${returnedCount} 项被退回`, tone: 'bad' }
-  if (key === 'toReview' && days) return { text: `最久已等 ${days} 天`, tone: 'near' }
-  return { text: key === 'toVisit' && lastVisit ? `最晚排到 ${dayText(lastVisit)}` : '没有逾期的' }
+  if (key === 'toReview' && days) return { text: `最长已等待 ${days} 天`, tone: 'near' }
+  return { text: key === 'toVisit' && lastVisit ? `最晚排到 ${dayText(lastVisit)}` : '暂无逾期任务' }
 }
 
 const chips = computed(() => {
@@ -61,7 +61,7 @@ const chips = computed(() => {
   <div v-if="shownStage" class="chips no-print in-row inset">
     <button v-for="chip in chips" :key="chip.word" type="button" :aria-pressed="chip.state === state && chip.result === (result ?? '')"
       @click="emit('show', chip.state, chip.result)">{{ chip.word }} {{ chip.count }}</button>
-    <span v-if="shownStage.key === 'toReview'" class="hint">发现问题的须逐件核验</span>
+    <span v-if="shownStage.key === 'toReview'" class="hint">发现问题的任务须逐件核验</span>
   </div>
 </template>
 

@@ -77,7 +77,7 @@ async function assignTask(person: Person, day: string) {
       <div class="week" @keydown.esc="heldEntry = undefined">
         <aside class="card">
           <h2>待派发 {{ data.allWaiting }}</h2>
-          <p class="hint">{{ !data.allWaiting ? '没有等待派人的任务。' : session.may('dispatchTasks') ? '拖到某人的某一天，或者先点“安排”。' : '' }}</p>
+          <p class="hint">{{ !data.allWaiting ? '暂无待派发的任务。' : session.may('dispatchTasks') ? '拖动到相应人员和日期，或点击“安排”。' : '' }}</p>
           <div v-for="one in data.waiting" :key="one.id" class="entry" :class="{ held: heldEntry?.id === one.id }" :draggable="isMovable(one)"
             @dragstart="startDrag($event, one)" @dragend="heldEntry = undefined">
             <RouterLink :to="`/tasks/${one.id}`" draggable="false">{{ plainText(one.target) }}</RouterLink>
@@ -104,7 +104,7 @@ async function assignTask(person: Person, day: string) {
               </th>
               <td v-for="day in data.days" :key="day" :class="{ off: person.off.includes(day), takes: canDrop(person, day) }"
                 @dragover="event => { if (canDrop(person, day)) event.preventDefault() }" @drop.prevent="assignTask(person, day)">
-                <span v-if="person.off.includes(day)" class="hint">不能派</span>
+                <span v-if="person.off.includes(day)" class="hint">不可派</span>
                 <div v-for="one in visibleVisits(person, day)" :key="one.id" class="entry visit" :draggable="isMovable(one)" @dragstart="startDrag($event, one)"
                   @dragend="heldEntry = undefined">
                   <RouterLink :to="`/tasks/${one.id}`" draggable="false" :title="plainText(one.target)">{{ plainText(one.target) }}</RouterLink>
@@ -116,11 +116,11 @@ async function assignTask(person: Person, day: string) {
                   {{ expandedCell === person.personId + day ? '收起' : `另 ${visitsOf(person, day).length - 1} 项` }}
                 </button>
                 <button v-if="canDrop(person, day)" type="button" class="as-link" :aria-label="`${day} 派给${person.name}`"
-                  @click="assignTask(person, day)">派到这里</button>
+                  @click="assignTask(person, day)">派到此处</button>
               </td>
             </tr></tbody>
           </table>
-          <p v-if="!data.people.length" class="hint">这一周没有证件有效的执法人员。</p>
+          <p v-if="!data.people.length" class="hint">该周无证件有效的执法人员。</p>
         </div>
       </div>
     </template>

@@ -15,7 +15,7 @@ const topicDevices: [RegExp, RegExp][] = [
 export function sortDevices(devices: readonly Device[], taskText: string) {
   const wantedNames = topicDevices.filter(([topic]) => topic.test(taskText)).map(([, names]) => names)
   const rankOf = ({ name }: Device) => (wantedNames.some(names => names.test(name)) ? 0 : /仪|计$|采样|检测|无人|试剂/.test(name) && !/扫描|投影/.test(name) ? 1 : 2)
-  return ['适合这项任务', '其他检测、取证仪器', '其他装备']
+  return ['适合该任务', '其他检测、取证仪器', '其他装备']
     .map((label, rank) => ({ label, some: devices.filter(one => rankOf(one) === rank) }))
     .filter(group => group.some.length > 0)
 }

@@ -52,7 +52,7 @@ async function watchStream() {
         <StateTag v-bind="words.StreamState[outing.stream.state]" /><span class="hint">{{ streamText(outing.stream) }}</span>
         <el-button size="small" @click="watchStream">查看视频</el-button>
       </template>
-      <span v-else class="hint">没有视频</span>
+      <span v-else class="hint">暂无视频</span>
       <el-button v-if="outing.setsStream" size="small" @click="isStreamOpen = true">{{ outing.stream ? '更换或撤下' : '登记地址' }}</el-button>
     </p>
     <p v-if="outing.open && outing.side === 'headquarters'" class="row in-row">

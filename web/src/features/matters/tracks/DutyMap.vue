@@ -74,7 +74,7 @@ const points = computed((): MapPoint[] => [
   // The program does not know the position of somebody who has no task.
   ...(board.data.value?.units ?? []).flatMap(({ id, name, division, free }) => {
     const middle = regions.data.value?.find(region => region.code === division)?.middle
-    const word = `${free.length} 人可派，画在辖区中间`
+    const word = `${free.length} 人可派，显示在辖区中心`
     return middle ? [{ id, lon: middle[0], lat: middle[1], label: name, sign: '闲', word, tone: 'accent' as const }] : []
   }),
 ])
@@ -89,9 +89,9 @@ const points = computed((): MapPoint[] => [
           :points="points" />
         <aside class="card side" aria-label="在外的执法人员">
           <PageTitle><small class="hint">{{ data.count }} 项任务{{ data.count > outings.length ? `，只列出 ${outings.length} 项` : '' }}</small></PageTitle>
-          <p v-if="mayWatch" class="hint">本人开启轨迹并且手机端在前台运行时才有位置。查看位置和轨迹记入审计。</p>
-          <p v-else class="hint">图上是任务的地点。当班时可以给他们发消息、打电话；人员位置只对负责派发的人员和局领导开放。</p>
-          <p v-if="!outings.length" class="hint">现在没有人在现场，也没有安排在今天的检查。</p>
+          <p v-if="mayWatch" class="hint">本人开启轨迹且手机端在前台运行时才显示位置。查看位置和轨迹记入审计。</p>
+          <p v-else class="hint">图中为任务地点。当班时可向执法人员发送消息、拨打电话；人员位置仅对负责派发的人员和局领导开放。</p>
+          <p v-if="!outings.length" class="hint">当前无人员在现场，今日也无检查安排。</p>
           <section v-for="one in outings" :key="one.id" :class="{ chosen: one === chosenOuting }">
             <button class="plain-button" type="button" :aria-expanded="one === chosenOuting" @click="chosenId = one === chosenOuting ? '' : one.id">
               <span class="head"><b>{{ plainText(one.target) }}</b><StateTag v-bind="words.TaskState[one.state]" /></span>
@@ -104,7 +104,7 @@ const points = computed((): MapPoint[] => [
               </template>
             </button>
             <div v-if="one === chosenOuting" class="more">
-              <p v-if="one.withheld" class="hint">{{ one.number }}：执法人员到达现场以后才能打开任务。</p>
+              <p v-if="one.withheld" class="hint">{{ one.number }}：执法人员到达现场后方可打开任务。</p>
               <RouterLink v-else :to="`/tasks/${one.id}`">{{ one.number }} ›</RouterLink>
               <p v-if="talk.problem.value ?? track.problem.value" role="alert">{{ (talk.problem.value ?? track.problem.value)?.title }}</p>
               <template v-if="talk.data.value">

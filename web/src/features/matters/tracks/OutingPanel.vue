@@ -34,14 +34,14 @@ async function showTrack() {
 <template>
   <LoadState :load="load" :rows="2">
     <template #default="{ data: { outing } }">
-      <p v-if="!outing" class="hint">轨迹、视频和消息只对承办人、当地负责派发的人员和局领导开放；值班人员当班时可以联络。</p>
+      <p v-if="!outing" class="hint">轨迹、视频和消息仅对承办人、当地负责派发的人员和局领导开放；值班人员当班时可联络。</p>
       <template v-else>
         <p v-if="outing.points" class="in-row">
           <el-button size="small" :loading="track.loading.value" @click="showTrack">{{ track.data.value ? '更新轨迹' : '查看轨迹' }}</el-button>
           <span class="hint">{{ track.problem.value?.title ?? `${outing.points} 个位置，保存 ${outing.trackDays} 天；每次查看都记入审计。` }}</span>
         </p>
-        <p v-else-if="outing.side !== 'crew' && !session.may('watchCrews')" class="hint">轨迹只对本人、负责派发的人员和局领导开放。</p>
-        <p v-else class="hint">没有轨迹。轨迹由执法人员本人在手机上开启，保存 {{ outing.trackDays }} 天。</p>
+        <p v-else-if="outing.side !== 'crew' && !session.may('watchCrews')" class="hint">轨迹仅对本人、负责派发的人员和局领导开放。</p>
+        <p v-else class="hint">暂无轨迹。轨迹由执法人员本人在手机上开启，保存 {{ outing.trackDays }} 天。</p>
         <TrackMap v-if="track.data.value" v-model:look="mapView" v-model:selected="selectedId" class="map" :region="division.slice(0, 6)"
           :tracks="track.data.value.tracks" :fences="fences" :points="sitePoints" />
         <StayTable :times="outing.times" :tracks="track.data.value?.tracks ?? []" :fence="fence" />

@@ -37,9 +37,9 @@ function summariseTrack({ name, metres, track: { gaps, doubted } }: PersonTrack)
         <template v-if="his.stay">
           <td><DateTimeText :value="his.stay.arrivedAt" /></td>
           <td><DateTimeText :value="his.stay.left ? his.stay.lastWithinAt : null" none="未见离开" /></td>
-          <td>{{ his.stay.minutes }} 分钟<span v-if="his.stay.unseenMinutes" class="hint">（{{ his.stay.unseenMinutes }} 分钟没有位置）</span></td>
+          <td>{{ his.stay.minutes }} 分钟<span v-if="his.stay.unseenMinutes" class="hint">（{{ his.stay.unseenMinutes }} 分钟无位置）</span></td>
         </template>
-        <td v-else colspan="3" class="hint">{{ fence ? '没有围栏内的位置' : '检查对象没有坐标，不能判断' }}</td>
+        <td v-else colspan="3" class="hint">{{ fence ? '暂无围栏内的位置' : '检查对象无坐标，无法判断' }}</td>
       </tr>
     </tbody>
   </table>

@@ -26,7 +26,7 @@ const rings = computed(() => props.fences.map(fence => borderOf({ middle: [fence
     :base="showsTiles ? baseMaps.data.value?.[0] : undefined" label="执法轨迹">
     <p v-if="tracks.length || baseMaps.data.value?.length" class="legend map-legend">
       <el-checkbox v-if="baseMaps.data.value?.length" v-model="showsTiles" size="small">底图</el-checkbox>
-      <template v-if="tracks.length">“断”到“续”之间没有位置，不连线；“疑”是定位不准，“跳”是位置跳变。</template>
+      <template v-if="tracks.length">“断”至“续”之间无位置，不连线；“疑”表示定位不准，“跳”表示位置跳变。</template>
     </p>
   </RegionMap>
 </template>

@@ -13,7 +13,7 @@ export const ageText = (at: Instant, now: number) => (now - toMillis(at) < 60_00
 
 /** Where an officer last was, and how long ago. */
 export function placeText(last: Outing['crew'][number]['last'], now: number): string {
-  if (!last) return '没有轨迹'
+  if (!last) return '暂无轨迹'
   const positionText = last.beyondFence === null ? '有位置' : last.beyondFence === 0 ? '在围栏内' : `距围栏 ${metresText(last.beyondFence)}`
   return `${ageText(last.point.at, now)}${positionText}${last.doubt ? `（${words.PointDoubt[last.doubt].word}）` : ''}`
 }
@@ -22,7 +22,7 @@ export const streamText = (stream: NonNullable<Outing['stream']>) => (stream.sta
   ? '地址不在管理员设置的摄像机网段内，不探测'
   : `${shortText(stream.since)} 起${words.StreamState[stream.state].word}${stream.fault ? `：${stream.fault}` : ''}`)
 
-export const fenceText = (fence: Fence) => `围栏半径 ${fence.metres} 米（${fence.fromArea ? '按档案里的占地面积' : '档案没有占地面积，按统一半径'}）`
+export const fenceText = (fence: Fence) => `围栏半径 ${fence.metres} 米（${fence.fromArea ? '按档案中的占地面积' : '档案中无占地面积，按统一半径'}）`
 
 /** The delivery time of a message that was delayed by the network; empty for other messages. */
 export const lateText = (message: OutingView['messages'][number]) =>

@@ -84,12 +84,12 @@ const save = async () => {
 <template>
   <div class="card page">
     <h1 class="gap-below">{{ id ? '修改报警条件' : '设置报警条件' }}</h1>
-    <FormPage v-model="model" :name="id ? `alarm-condition-${id}` : 'alarm-condition'" verb="保存" next="保存后从现在起的数据按此监视；触发的进入值守警情，按订阅发消息，不作为超标判定。" :save="save"
+    <FormPage v-model="model" :name="id ? `alarm-condition-${id}` : 'alarm-condition'" verb="保存" next="保存后，对此后的数据按此条件监视；触发后进入值守报警，按订阅发送消息，不作为超标判定。" :save="save"
       @saved="$router.replace(`/alarm-conditions/${savedId}`)" @cancel="$router.back()">
       <FormField v-slot="{ id: field }" field="name" label="名称" required>
         <el-input :id="field" v-model="model.name" maxlength="60" placeholder="例如：锅炉二氧化硫逼近限值" />
       </FormField>
-      <FormField v-slot="{ id: field }" field="scope" label="监视范围" hint="各项同时满足；都不填就是辖区内全部排放口">
+      <FormField v-slot="{ id: field }" field="scope" label="监视范围" hint="各项须同时满足；均不填时为辖区内全部排放口">
         <div class="grid">
           <el-select :id="field" v-model="model.scope.medium" aria-label="废水废气" clearable placeholder="废水和废气" :value-on-clear="null">
             <el-option value="air" label="废气" />
@@ -98,12 +98,12 @@ const save = async () => {
           <DivisionSelect v-model="model.scope.division" clearable placeholder="全部行政区" aria-label="行政区" />
           <el-select v-model="model.scope.industries" multiple filterable allow-create default-first-option placeholder="行业代码前几位，例如 30" aria-label="行业" />
         </div>
-        <el-select v-model="model.scope.outletIds" multiple filterable collapse-tags collapse-tags-tooltip :max-collapse-tags="2" placeholder="点名排放口（可不选）"
+        <el-select v-model="model.scope.outletIds" multiple filterable collapse-tags collapse-tags-tooltip :max-collapse-tags="2" placeholder="指定排放口（选填）"
           aria-label="点名排放口">
           <el-option v-for="one in outlets" :key="one.id" :value="one.id" :label="`${one.enterpriseName} ${one.name}`" />
         </el-select>
       </FormField>
-      <FormField field="levels" label="级别和条件" required hint="从低到高逐级上升、逐级解除。持续时间按数据的时段计算：连续两个小时值都满足就是120分钟。">
+      <FormField field="levels" label="级别和条件" required hint="从低到高逐级上升、逐级解除。持续时间按数据的时段计算：连续两个小时值均满足即为120分钟。">
         <section v-for="(level, at) in model.rule.levels" :key="at" class="level in-column-close">
           <div class="in-row">
             <b>第 {{ at + 1 }} 级</b>
@@ -114,7 +114,7 @@ const save = async () => {
             <span>分钟触发；不再满足（按解除值）持续</span>
             <el-input-number v-model="level.clearMinutes" :min="0" :max="10080" :controls="false" class="minutes" :aria-label="`第${at + 1}级解除分钟`" />
             <span>分钟解除</span>
-            <el-button v-if="model.rule.levels.length > 1" link type="danger" @click="model.rule.levels.splice(at, 1)">删去这一级</el-button>
+            <el-button v-if="model.rule.levels.length > 1" link type="danger" @click="model.rule.levels.splice(at, 1)">删除该级</el-button>
           </div>
           <TermEditor v-model="level.when" :choices="choices.data.value" :label="`第${at + 1}级`" />
         </section>
@@ -124,9 +124,9 @@ const save = async () => {
         <div class="in-row">
           <el-switch :id="field" v-model="isRepeating" />
           <template v-if="model.rule.repeat">
-            <span>没有解除的，每</span>
+            <span>未解除时，每</span>
             <el-input-number v-model="model.rule.repeat.everyMinutes" :min="5" :max="10080" :controls="false" class="minutes" aria-label="重复间隔分钟" />
-            <span>分钟再报一次，最多</span>
+            <span>分钟重复报警一次，最多</span>
             <el-input-number v-model="model.rule.repeat.most" :min="1" :max="100" :controls="false" class="minutes" aria-label="最多次数" />
             <span>次</span>
           </template>
@@ -137,7 +137,7 @@ const save = async () => {
         <div class="in-row">
           <el-switch :id="field" v-model="isScheduled" />
           <template v-if="model.rule.schedule">
-            <el-select v-model="model.rule.schedule.weekdays" multiple collapse-tags placeholder="每个星期几" class="week" aria-label="星期">
+            <el-select v-model="model.rule.schedule.weekdays" multiple collapse-tags placeholder="每周适用日" class="week" aria-label="星期">
               <el-option v-for="(word, at) in weekdays" :key="at" :value="at + 1" :label="word" />
             </el-select>
             <el-time-picker v-model="model.rule.schedule.from" value-format="HH:mm:ss" format="HH:mm" :clearable="false" class="time" aria-label="开始" />
@@ -147,7 +147,7 @@ const save = async () => {
           </template>
           <span v-else class="hint">全天监视</span>
         </div>
-        <p v-if="model.rule.schedule" class="hint">结束不晚于开始的，到第二天为止；节假日和调休按工作日历。时段之外不触发，已触发的照常解除。</p>
+        <p v-if="model.rule.schedule" class="hint">结束时间不晚于开始时间时，计至次日；节假日和调休按工作日历。时段之外不触发，已触发的报警照常解除。</p>
       </FormField>
       <FormField v-slot="{ id: field }" field="reason" label="设置理由" required>
         <el-input :id="field" v-model="model.reason" type="textarea" :rows="2" maxlength="500" placeholder="例如：按2026年值班制度第5条" />
@@ -158,7 +158,7 @@ const save = async () => {
           <el-date-picker v-model="trialFrom" value-format="YYYY-MM-DD" :disabled-date="isOutOfRange" placeholder="最近7天" class="from" aria-label="试算起始日" />
           <span>起的数据</span>
           <el-button :loading="isTrialRunning" @click="runTrial">试算</el-button>
-          <span class="hint">条件用到的{{ periods[trialPeriod] }}，最早可以从{{ earliestDate }}试起；不保存结果，也不通知任何人</span>
+          <span class="hint">条件涉及的{{ periods[trialPeriod] }}，最早可从{{ earliestDate }}起试算；不保存结果，也不通知任何人</span>
         </div>
         <div v-if="isTrialRunning" class="in-row" role="status">
           <el-progress v-if="progress?.total" :percentage="Math.floor(100 * progress.done / progress.total)" class="progress" />

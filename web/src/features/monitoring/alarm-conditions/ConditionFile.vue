@@ -38,7 +38,7 @@ const view = ref<'standings' | 'steps' | 'changes'>('standings')
           <div v-if="session.may('manageMonitors')" class="acts">
             <el-button type="primary" @click="$router.push(`/alarm-conditions/${id}/edit`)">修改</el-button>
             <RequestButton :path="`/api/alarm-conditions/${id}/${isEnabled ? 'disable' : 'enable'}`" :word="verb" :title="`${verb}：${data.condition.name}`"
-              secondary :next="isEnabled ? '停用后不再监视；已经进入值守的警情照常处置。' : '从现在起的数据重新监视。'" :extra-body="{ version: data.condition.version }"
+              secondary :next="isEnabled ? '停用后不再监视；已进入值守的报警照常处置。' : '对此后的数据恢复监视。'" :extra-body="{ version: data.condition.version }"
               @done="load.reload()" />
           </div>
         </header>
@@ -50,7 +50,7 @@ const view = ref<'standings' | 'steps' | 'changes'>('standings')
             </li>
           </ol>
           <p class="hint">
-            {{ data.rule.repeat ? `没有解除的每${data.rule.repeat.everyMinutes}分钟再报一次，最多${data.rule.repeat.most}次` : '触发后不重复' }} ·
+            {{ data.rule.repeat ? `未解除时每${data.rule.repeat.everyMinutes}分钟重复报警一次，最多${data.rule.repeat.most}次` : '触发后不重复' }} ·
             {{ data.rule.schedule ? `监视时段 ${data.rule.schedule.from.slice(0, 5)} 至 ${data.rule.schedule.to.slice(0, 5)}` : '全天监视' }}
           </p>
           <p v-if="data.outletNames.length" class="hint">点名：{{ data.outletNames.map(plainText).join('；') }}</p>
@@ -63,12 +63,12 @@ const view = ref<'standings' | 'steps' | 'changes'>('standings')
         <div v-if="view === 'standings'" class="list">
           <ListPage :name="`alarm-standings-${id}`" title="当前状态" path="/api/alarm-conditions/standings" :initial="{ conditionId: id }" search-for="企业、排放口"
             :row-path="row => `/outlets/${row.outletId}/verdicts`" :shows="['enterpriseName', 'outletName', 'levelName', 'raisedAt', 'say']"
-            :empty="{ title: '尚未监视到数据', detail: '设置或者修改之后，随着数据到达，每个排放口的状态显示在这里。' }" />
+            :empty="{ title: '尚未监视到数据', detail: '设置或修改后，随着数据到达，每个排放口的状态在此显示。' }" />
         </div>
         <div v-else-if="view === 'steps'" class="list">
           <ListPage :name="`alarm-steps-${id}`" title="触发和解除" path="/api/alarm-conditions/steps" :initial="{ conditionId: id }" search-for="企业、排放口"
             :row-path="row => `/outlets/${row.outletId}/verdicts`" :shows="['at', 'kind', 'levelName', 'enterpriseName', 'outletName', 'say']"
-            :looks="{ at: { minWidth: 140 } }" :empty="{ title: '尚未触发过', detail: '触发、升级、重复、降级和解除都会记在这里。' }">
+            :looks="{ at: { minWidth: 140 } }" :empty="{ title: '尚未触发', detail: '触发、升级、重复、降级和解除均在此记录。' }">
             <template #cell-levelName="{ row }"><StateTag v-bind="levelWord(row)" /></template>
           </ListPage>
         </div>

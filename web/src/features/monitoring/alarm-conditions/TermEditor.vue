@@ -22,7 +22,7 @@ function removeTerm(at: number) { terms.value.splice(at, 1) }
         <el-option value="all" label="全部满足（且）" />
         <el-option value="any" label="任一满足（或）" />
       </el-select>
-      <el-button v-if="depth > 0" link type="danger" @click="emit('drop')">删去这一组</el-button>
+      <el-button v-if="depth > 0" link type="danger" @click="emit('drop')">删除该组</el-button>
     </div>
     <template v-for="(term, at) in terms" :key="at">
       <TermEditor v-if="term.kind === 'all' || term.kind === 'any'" v-model="terms[at]!" :choices="choices" :depth="depth + 1" :label="`${label}第${at + 1}组`"
@@ -35,7 +35,7 @@ function removeTerm(at: number) { terms.value.splice(at, 1) }
         </el-select>
         <el-select v-model="term.period" class="period" :aria-label="`${label}第${at + 1}项的数据`" :options="optionsOf(periods)" />
         <el-input-number v-model="term.minutes" :min="1" :max="10080" :controls="false" class="number" :aria-label="`${label}第${at + 1}项的分钟数`" />
-        <span>分钟没有收到</span>
+        <span>分钟未收到</span>
         <el-button link type="danger" @click="removeTerm(at)">删去</el-button>
       </div>
       <div v-else class="in-row">
@@ -47,7 +47,7 @@ function removeTerm(at: number) { terms.value.splice(at, 1) }
         <el-select v-model="term.period" class="period" :aria-label="`${label}第${at + 1}项的数据`" :options="optionsOf(periods)" />
         <el-select v-model="term.value" class="value" :aria-label="`${label}第${at + 1}项的值`" :options="optionsOf(values)" />
         <el-select v-model="term.comparison" class="than" :aria-label="`${label}第${at + 1}项的比较`" :options="optionsOf(comparisons)" />
-        <el-select v-model="term.measure" class="measure" :aria-label="`${label}第${at + 1}项与什么比`" :options="optionsOf(measures)" />
+        <el-select v-model="term.measure" class="measure" :aria-label="`${label}第${at + 1}项的比较对象`" :options="optionsOf(measures)" />
         <el-input-number v-model="term.number" :controls="false" class="number" :aria-label="`${label}第${at + 1}项的触发值`" />
         <span class="unit">{{ unitOf(term) }}</span>
         <span class="hint">解除值</span>

@@ -13,9 +13,9 @@ defineProps<{ trial: Trial }>()
   <div class="in-column-close gap-above">
     <p>
       <DateTimeText :value="trial.from" /> 至 <DateTimeText :value="trial.until" />：范围内 {{ trial.outlets }} 个排放口，{{ trial.withData }}
-      个有这些数据；<b>{{ trial.raised }} 个会触发，共 {{ trial.times }} 次</b>（含升级和重复）。
+      个有这些数据；<b>{{ trial.raised }} 个将触发，共 {{ trial.times }} 次</b>（含升级和重复）。
     </p>
-    <el-table :data="trial.steps" size="small" max-height="360" empty-text="这段时间的数据不会触发">
+    <el-table :data="trial.steps" size="small" max-height="360" empty-text="该时段的数据不会触发">
       <TableColumn v-slot="{ row }" :of="trial.steps" label="时间" width="140"><DateTimeText :value="row.at" /></TableColumn>
       <TableColumn v-slot="{ row }" :of="trial.steps" label="变化" width="84"><StateTag v-bind="stepKinds[row.kind]" /></TableColumn>
       <TableColumn v-slot="{ row }" :of="trial.steps" label="级别" width="84"><StateTag v-bind="levelWord(row)" /></TableColumn>

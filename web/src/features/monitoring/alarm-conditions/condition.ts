@@ -28,7 +28,7 @@ export const values = { judged: '折算值（无则实测）', measured: '实测
 export const comparisons = { above: '高于', atLeast: '不低于', below: '低于', atMost: '不高于' } as const
 export const measures = { hourLimit: '小时限值的百分比', dayLimit: '日均限值的百分比', number: '数值' } as const
 export const weekdays = ['周一', '周二', '周三', '周四', '周五', '周六', '周日']
-export const dayKinds = { every: '每天', workdays: '只在工作日', restDays: '只在休息日和节假日' } as const
+export const dayKinds = { every: '每天', workdays: '只在工作日', restDays: '仅在休息日和节假日' } as const
 
 export const newComparison = (): Term => ({
   kind: 'compare', factor: '', period: 'hour', value: 'judged', comparison: 'above', measure: 'hourLimit', number: 100, clear: 95,

@@ -30,7 +30,7 @@ const showDay = (day: string) => { if (!byMonth.value && props.row.outletId) cho
 <template>
   <div class="in-column">
     <ul class="working">
-      <li v-if="isUnknown(row)">本年还没有可以计入的数据，累计和预计都无法核算。</li>
+      <li v-if="isUnknown(row)">本年暂无可计入的数据，累计和预计均无法核算。</li>
       <li v-else>
         本年累计 = 实测 {{ weight(row.measured) }} + 替代 {{ weight(row.substituted) }} = {{ weight(row.total) }}（{{
           row.firstDay ? `自 ${dayText(row.firstDay)} 起，` : '' }}统计了 {{ row.days }} 天）
@@ -40,14 +40,14 @@ const showDay = (day: string) => { if (!byMonth.value && props.row.outletId) cho
         <span v-if="row.differing">；{{ row.differing }} 小时的上报排放量与浓度×流量复算不一致</span>
       </li>
       <li v-if="row.unreplaced">
-        这些小时缺失、无效或者处于失控时段，有效数据又太少，按规则不能替代。它们没有计入累计和日均，实际排放量可能更大。
-        请企业补传数据、补登<RouterLink to="/quality-checks">质控记录</RouterLink>，系统会重新统计；补不了的须另行核算。
+        这些小时缺失、无效或处于失控时段，有效数据过少，按规则不能替代。这些小时未计入累计和日均，实际排放量可能更大。
+        请企业补传数据、补登<RouterLink to="/quality-checks">质控记录</RouterLink>，系统将重新统计；无法补齐时须另行核算。
       </li>
       <li v-if="row.permitTonnes && isUnknown(row)">许可量 {{ numberText(row.permitTonnes) }} t/a</li>
       <li v-else-if="row.permitTonnes">
-        许可量 {{ numberText(row.permitTonnes) }} t/a，已占 {{ percent(row.share) }}；按近30日日均推算年末 {{ weight(row.expected) }}，占 {{ percent(row.expectedShare) }}
+        许可量 {{ numberText(row.permitTonnes) }} t/a，已占 {{ percent(row.share) }}；按近 30 日日均推算年末 {{ weight(row.expected) }}，占 {{ percent(row.expectedShare) }}
       </li>
-      <li v-else>没有登记许可年排放量；可在企业档案的“因子、标准与限值”中登记。</li>
+      <li v-else>未登记许可年排放量；可在企业档案的“因子、标准与限值”中登记。</li>
     </ul>
     <div class="tools">
       <el-radio-group v-model="byMonth" aria-label="按日或按月">
@@ -61,10 +61,10 @@ const showDay = (day: string) => { if (!byMonth.value && props.row.outletId) cho
     <LoadState :load="load" :rows="5">
       <template #default="{ data }">
         <AmountBars v-if="data.length" :bars="data" :by-month="byMonth" @select="showDay" />
-        <p v-else class="hint">这段时间没有结果。</p>
+        <p v-else class="hint">该时段无结果。</p>
       </template>
     </LoadState>
-    <p v-if="row.outletId && !byMonth" class="hint">点击某一日的柱，查看各小时的实测和替代。</p>
+    <p v-if="row.outletId && !byMonth" class="hint">点击某一日的柱形，查看各小时的实测和替代。</p>
     <FlowBasis v-if="row.outletId && row.factor.startsWith('a')" :key="row.outletId" :outlet="row.outletId" />
     <AmountHours v-if="chosenDay && row.outletId" :key="chosenDay" :outlet="row.outletId" :factor="row.factor" :day="chosenDay" />
   </div>

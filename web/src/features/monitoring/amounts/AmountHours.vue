@@ -27,7 +27,7 @@ const load = useLoad(() => get('/api/amounts/hours', { outletId: props.outlet, f
         </tbody>
       </table>
       <p class="hint">
-        替代规则：{{ data.rule || '没有载入' }} {{ data.clause }}（{{ trustWord[data.trust] ?? '未载入' }}）。替代值只用于排放量，不用于超标判定。{{ shortText(data.countedAt) }}
+        替代规则：{{ data.rule || '未载入' }} {{ data.clause }}（{{ trustWord[data.trust] ?? '未载入' }}）。替代值仅用于排放量，不用于超标判定。{{ shortText(data.countedAt) }}
         统计（{{ data.why }}）。<template v-if="data.flow">{{ data.flow }}。</template>
       </p>
     </template>

@@ -37,7 +37,7 @@ const list = ref<{ filter: Filter }>()
   <ListPage ref="list" name="amounts" path="/api/amounts" :shows="shows" :looks="looks" search-for="企业、排放口、污染物"
     :initial="{ level: 'outlet', year: String(thisYear()), factor: '' }"
     :row-title="row => `${row.owner ? row.owner + ' ' : ''}${row.name} · ${row.factorName}`"
-    :empty="{ title: '暂无排放量', detail: '每日2时后按前一日的小时数据统计；数采仪上报小时排放量（或者浓度和流量）后，次日即可看到。' }">
+    :empty="{ title: '暂无排放量', detail: '每日2时后按前一日的小时数据统计；数采仪上报小时排放量（或浓度和流量）后，次日即可查看。' }">
     <template #filters="{ filter }">
       <el-radio-group v-model="filter.level as Level" aria-label="统计层级">
         <el-radio-button v-for="one in [...levels].reverse()" :key="one.key" :value="one.key">{{ one.word }}</el-radio-button>
@@ -56,7 +56,7 @@ const list = ref<{ filter: Filter }>()
         :tone="row.expectedShare > 1 ? 'bad' : row.expectedShare > 0.9 ? 'near' : 'good'" />
       <span v-else class="hint">未登记</span>
     </template>
-    <template #foot><span class="hint">累计 = 实测 + 替代，“不全”表示有些小时两者都没有；预计年末 = 累计 + 近30日日均 × 剩余天数</span></template>
+    <template #foot><span class="hint">累计 = 实测 + 替代，“不全”表示部分小时两者均缺失；预计年末 = 累计 + 近30日日均 × 剩余天数</span></template>
     <template #drawer="{ row }"><AmountCard :key="row.id" :row="row" :year="Number(list?.filter.year ?? thisYear())" /></template>
   </ListPage>
 </template>

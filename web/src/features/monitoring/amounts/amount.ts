@@ -17,4 +17,4 @@ export const leftText = ({ left, ...row }: AmountRow) =>
   (typeof left !== 'number' ? '未登记' : isUnknown(row) ? '无法核算' : left < 0 ? `超出 ${weight(-left)}` : weight(left))
 
 export const usedUpText = ({ left, usedUpOn, ...row }: AmountRow) =>
-  (typeof left !== 'number' ? '未登记' : isUnknown(row) ? '无法核算' : left < 0 ? '已经用完' : usedUpOn ? `${dayName(usedUpOn)}用完` : '够用到年末')
+  (typeof left !== 'number' ? '未登记' : isUnknown(row) ? '无法核算' : left < 0 ? '已用完' : usedUpOn ? `${dayName(usedUpOn)}用完` : '够用到年末')

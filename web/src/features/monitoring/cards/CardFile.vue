@@ -23,8 +23,8 @@ useLive('cards', () => void load.reload())
 
 /** The effect of each action, for its dialog. */
 const effects: Record<string, string> = {
-  approve: '审定后可以公布和责令整改。', drop: '写明不列入的理由，记入办理记录。', orderCorrection: '逾期未改正的，下一季度列为红牌。',
-  publish: '公布后任何人可以在公开网站上看到单位名称和计算依据。', verify: '认定已改正，从名单上解除。',
+  approve: '审定后可公布和责令整改。', drop: '请填写不列入的理由，记入办理记录。', orderCorrection: '如逾期未改正，下一季度列为红牌。',
+  publish: '公布后任何人可在公开网站上查看单位名称和计算依据。', verify: '认定已改正，从名单上解除。',
 }
 const acts = computed(() => actionButtons(load.data.value?.next))
 const act = ref('')
@@ -38,9 +38,9 @@ const timelineEntries = computed(() =>
 const reasonFields = reasonField('理由或依据', '例如：2026年第9次局长办公会审定')
 const correctionFields = [
   ...reasonField('责令内容', '例如：限制生产，检修脱硫设施，确保稳定达标'),
-  ownField('due', '整改期限', 'day', { required: false, hint: '不填按规则的天数' }),
+  ownField('due', '整改期限', 'day', { required: false, hint: '默认为规则规定的天数' }),
   ownField('restrict', '生产', 'choice', {
-    required: false, choices: { limit: '限制生产', stop: '停产整治' }, example: '可以继续生产', hint: '停产、限产到整改期限为止，按用电核查；核查解除时一并解除',
+    required: false, choices: { limit: '限制生产', stop: '停产整治' }, example: '可继续生产', hint: '停产、限产至整改期限届满，按用电核查；核查解除时一并解除',
     when: () => !load.data.value?.control,
   }),
   ownField('limitShare', '允许生产负荷', 'number', { hint: '占平时用电的百分比', control: { is: PercentInput }, when: filled => filled.restrict === 'limit' }),
@@ -53,7 +53,7 @@ const correctionFields = [
       <DetailPage :progress="data.progress"
         :title="data.card.enterpriseName" :state="cardStates[data.card.state]" :acts="acts" :time-line="timelineEntries" @act="key => { act = key }"
         :subtitle="`${data.card.period}${data.card.preview ? '（季度未结束，预测算）' : ''} · 超标比例 ${percent(data.card.share)}`"
-        :sections="[{ key: 'working', title: '计算过程' }, { key: 'correction', title: '整改' }, { key: 'days', title: '每一个日均值', count: data.days.length }]"
+        :sections="[{ key: 'working', title: '计算过程' }, { key: 'correction', title: '整改' }, { key: 'days', title: '各日均值', count: data.days.length }]"
       >
         <template #head><StateTag v-bind="colours[data.card.colour]" /></template>
         <template #section-working><ol class="working"><li v-for="line in data.working" :key="line">{{ line }}</li></ol></template>
@@ -65,8 +65,8 @@ const correctionFields = [
           ]" />
         </template>
         <template #section-days>
-          <el-checkbox v-model="onlyExceeding" label="只看超标的" />
-          <el-table :data="days" size="small" max-height="420" empty-text="没有日均值">
+          <el-checkbox v-model="onlyExceeding" label="仅看超标" />
+          <el-table :data="days" size="small" max-height="420" empty-text="暂无日均值">
             <TableColumn v-slot="{ row }" :of="days" label="日期" width="120">{{ dayText(row.day) }}</TableColumn>
             <TableColumn v-slot="{ row }" :of="days" label="排放口" min-width="180">{{ row.outlet }}</TableColumn>
             <TableColumn v-slot="{ row }" :of="days" label="因子" width="120">{{ row.factor }}</TableColumn>

@@ -22,10 +22,10 @@ const readQuarter = ({ quarter }: FormValues) => ({ quarter: Number(quarter) })
 <template>
   <ListPage name="cards" path="/api/cards" search-for="企业名称" :row-path="row => `/cards/${row.id}`"
     :looks="{ share: { label: '超标比例', text: row => percent(row.share) } }"
-    :empty="{ title: '暂无测算过的名单', detail: '本地有黄红牌办法的，先在“法规和规则 › 本地规则”导入，再选一个季度测算：重点排污单位超标日均值占有效日均值达到规则比例的列为黄牌，黄牌逾期未改正的列为红牌。' }">
+    :empty="{ title: '暂无已测算的名单', detail: '如本地有黄红牌办法，请先在“法规和规则 › 本地规则”导入，再选择季度测算：重点排污单位超标日均值占有效日均值达到规则比例的列为黄牌，黄牌逾期未改正的列为红牌。' }">
     <template #actions>
       <RequestButton path="/api/cards/runs" word="测算季度" title="测算黄红牌" verb="测算" permission="checkOrders" :initial="lastQuarter"
-        :overrides="{ quarter: { choices: quarters } }" :more="readQuarter" next="按季度末施行的规则计算；同一季度尚未审定的名单会被新的测算替换。" @done="runs.reload()" />
+        :overrides="{ quarter: { choices: quarters } }" :more="readQuarter" next="按季度末施行的规则计算；同一季度尚未审定的名单将被新的测算替换。" @done="runs.reload()" />
     </template>
     <template #above>
       <p v-if="runs.data.value?.length" class="hint note inset">

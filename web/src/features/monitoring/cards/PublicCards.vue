@@ -11,8 +11,8 @@ const fetchCards = (query: PublicQuery) => get('/api/public/cards', query)
 
 <template>
   <h1>黄红牌名单</h1>
-  <p class="hint">重点排污单位主要污染物超标的，按季度公布。每家单位的计算过程都写在下面。</p>
-  <PublicList v-slot="{ rows }" :read="fetchCards" label="查找黄红牌单位" example="单位名称、季度" empty="目前没有公布的黄红牌单位。">
+  <p class="hint">按季度公布主要污染物超标的重点排污单位。每家单位的计算过程见下方。</p>
+  <PublicList v-slot="{ rows }" :read="fetchCards" label="查找黄红牌单位" example="单位名称、季度" empty="暂无公布的黄红牌单位。">
     <article v-for="row in rows" :key="row.id" class="card">
       <p>
         <b>{{ plainText(row.enterpriseName) }}</b> <StateTag :word="row.colour" :tone="row.colour === '红牌' ? 'bad' : 'near'" />

@@ -5,9 +5,9 @@ import ListPage from '@/ui/ListPage.vue'
 <template>
   <ListPage name="factor-tests" path="/api/factor-tests" search-for="企业、排放口、因子" :row-title="row => `${row.outletName} ${row.factorName}`"
     :shows="['enterpriseName', 'outletName', 'factorName', 'sight', 'smallestFall', 'advice', 'at']" :looks="{ advice: { minWidth: 280 } }"
-    :empty="{ title: '这里没有因子', detail: '有自动监测数据的排放口每月自动测试一次，导入历史数据后也会测试。' }">
+    :empty="{ title: '暂无因子', detail: '有自动监测数据的排放口每月自动测试一次，导入历史数据后也会测试。' }">
     <template #above>
-      <p class="hint note inset">系统把每个排放口最近三个月的数据人为调低再核查一遍，看降多少才会成为线索。看不出的因子，没有线索不等于没有问题。请勿向企业透露。</p>
+      <p class="hint note inset">系统将各排放口最近三个月的数据模拟调低后重新核查，测试降幅达到多少才会形成线索。对无法识别的因子，没有线索不代表没有问题。请勿向企业透露。</p>
     </template>
     <template #drawer="{ row }">
       <div class="card-in">

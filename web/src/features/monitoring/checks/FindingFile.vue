@@ -114,9 +114,9 @@ const acts = computed(() => (load.data.value?.maySetAside ? [{ key: 'reason', wo
           <FindingWeighed v-if="data.code.startsWith('P')" :finding="data" />
         </template>
         <template #section-chart>
-          <p v-if="data.code.startsWith('L')" class="hint">这项发现针对通讯线路；线路现在的情况见<RouterLink to="/links">联网传输</RouterLink>。</p>
+          <p v-if="data.code.startsWith('L')" class="hint">该发现针对通讯线路；线路当前情况见<RouterLink to="/links">联网传输</RouterLink>。</p>
           <p v-if="charts.length === 0 && contextCharts.length === 0" class="hint">
-            {{ series.loading.value || contextLoad.loading.value ? '正在读取数据。' : '这个时段没有可以画出的数据。' }}
+            {{ series.loading.value || contextLoad.loading.value ? '正在读取数据。' : '该时段无可显示的数据。' }}
           </p>
           <template v-for="one in contextCharts" :key="one.key">
             <h3>{{ one.title }} <span class="hint">{{ one.unit }}</span></h3>
@@ -152,10 +152,10 @@ const acts = computed(() => (load.data.value?.maySetAside ? [{ key: 'reason', wo
             已于 <DateTimeText :value="data.clue.toldAt" /> 以综合得分 {{ short(data.clue.score) }}
             转为执法线索。<a v-if="data.clue.fileId" :href="`/api/files/${data.clue.fileId}`">下载证据表</a>
           </p>
-          <p v-else class="hint">没有按综合得分转为线索。</p>
+          <p v-else class="hint">尚未按综合得分转为线索。</p>
         </template>
         <template #section-besides>
-          <p v-if="data.besides.length === 0" class="hint">同期没有其他发现。</p>
+          <p v-if="data.besides.length === 0" class="hint">同期无其他发现。</p>
           <table v-else>
             <thead>
               <tr>
@@ -181,8 +181,8 @@ const acts = computed(() => (load.data.value?.maySetAside ? [{ key: 'reason', wo
         </template>
       </DetailPage>
       <RequestForm v-model:open="isDialogOpen" :path="`/api/findings/${id}/${isSetAside ? 'take-up' : 'set-aside'}`"
-        :title="isSetAside ? '恢复这项发现' : '搁置这项发现'" :verb="isSetAside ? '恢复' : '搁置'" :extra-body="{ version: data.version }"
-        :next="isSetAside ? '记入您的姓名、岗位和时间；恢复后重新计入综合得分。' : '记入您的姓名、岗位和时间；搁置后不再计入综合得分，发现本身保留，可以恢复。'"
+        :title="isSetAside ? '恢复该发现' : '搁置该发现'" :verb="isSetAside ? '恢复' : '搁置'" :extra-body="{ version: data.version }"
+        :next="isSetAside ? '记入您的姓名、岗位和时间；恢复后重新计入综合得分。' : '记入您的姓名、岗位和时间；搁置后不再计入综合得分，发现本身保留，可恢复。'"
         :success="isSetAside ? '已恢复，重新计入综合得分' : '已搁置，不再计入综合得分；发现本身保留'" @done="load.reload()" />
     </template>
   </LoadState>

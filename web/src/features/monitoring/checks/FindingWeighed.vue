@@ -35,7 +35,7 @@ async function replay() {
     <div>
       <h3>模型版本</h3>
       <p v-if="finding.ruleSince"><b>{{ finding.ruleSince }}</b> 版</p>
-      <p class="hint" :title="finding.ruleDigest">摘要 {{ finding.ruleDigest.slice(0, 12) }}</p>
+      <p class="hint" :title="finding.ruleDigest">校验值 {{ finding.ruleDigest.slice(0, 12) }}</p>
       <el-button v-if="finding.mayReplay" size="small" :loading="busy" @click="replay()">按此版本复算</el-button>
     </div>
     <div class="causes">

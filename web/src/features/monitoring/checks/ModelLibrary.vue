@@ -30,7 +30,7 @@ const showModel = (model?: string) => router.replace({ query: { model } })
 <template>
   <section class="page">
     <PageTitle />
-    <p class="hint">每个模型看什么、怎样看、还可能是什么原因。命中只是线索，须由人核实；每天的数据按当天适用的版本核查，同样的数据得出同样的结果。曲线为示意。</p>
+    <p class="hint">说明各模型的核查对象、核查方法及其他可能原因。命中仅为线索，须经人工核实；每日数据按当日适用的版本核查，相同数据得出相同结果。曲线为示意。</p>
     <LoadState :load="load">
       <section v-for="family in families" :key="family.name">
         <h2 class="subheading">{{ family.name }}</h2>

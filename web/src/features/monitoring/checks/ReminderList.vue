@@ -33,8 +33,8 @@ const mayAnswer = () => session.may('answerOrders')
       limit: { includes: ['unit'], text: row => `${short(row.limit)} ${unitText(row.unit)}` },
       unit: { text: row => unitText(row.unit) },
     }"
-    :empty="{ title: '没有苗头提醒', detail: '小时值连续上升将要达到限值、日均值预计接近限值时，系统提醒企业并在这里留存。' }">
-    <template #above><p class="hint note inset">超标之前的提醒：不是违法，也不要求反馈。每个排放口、因子、苗头每天最多提醒一次。</p></template>
+    :empty="{ title: '暂无苗头提醒', detail: '小时值连续上升将要达到限值、日均值预计接近限值时，系统提醒企业并在此留存。' }">
+    <template #above><p class="hint note inset">超标前的提醒，不属于违法，无需反馈。每个排放口、因子、苗头每天最多提醒一次。</p></template>
     <template #filters="{ filter }"><DayRange v-model:from="filter.from" v-model:to="filter.to" class="days" /></template>
     <template #drawer="{ row, reload }">
       <div class="card-in">
@@ -57,7 +57,7 @@ const mayAnswer = () => session.may('answerOrders')
             <template v-else>未查看</template>
           </dd>
           <dt>之后</dt>
-          <dd>{{ row.exceeded ? '当日仍然发生超标，已下发督办' : '当日没有超标督办' }}</dd>
+          <dd>{{ row.exceeded ? '当日仍然发生超标，已下发督办' : '当日无超标督办' }}</dd>
         </dl>
         <p class="gap-around"><RouterLink :to="`/readings?outlet=${row.outletId}`">查看监测数据</RouterLink></p>
         <el-button v-if="mayAnswer() && !row.seenAt" type="primary" @click="markSeen(row, reload)">知道了</el-button>

@@ -48,7 +48,7 @@ async function runChecks() {
         range-separator="至" aria-label="时段" class="range" />
       <el-button type="primary" :loading="busy" :disabled="!outlet" @click="runChecks()">开始自查</el-button>
     </header>
-    <p class="hint">反馈督办、提交标记之前，用平台同样的核查先检查一遍自己的数据。结果只显示给您，不保存，也不通知任何人。每项核查的含义见<RouterLink to="/checks">核查目录</RouterLink>。</p>
+    <p class="hint">反馈督办、提交标记前，可按平台的核查规则自查本单位数据。结果仅对您显示，不保存，也不通知任何人。每项核查的含义见<RouterLink to="/checks">核查目录</RouterLink>。</p>
     <EmptyState v-if="problem" kind="error" :title="problem.title" :detail="problem.detail" :code="problem.code" />
     <template v-else-if="answer">
       <p class="sentence gap-around">
@@ -78,7 +78,7 @@ async function runChecks() {
           </tr>
         </tbody>
       </table>
-      <EmptyState v-else-if="answer.hours > 0" kind="empty" title="没有发现问题" detail="这个时段的数据通过了全部核查。" />
+      <EmptyState v-else-if="answer.hours > 0" kind="empty" title="未发现问题" detail="该时段的数据已通过全部核查。" />
     </template>
   </section>
 </template>

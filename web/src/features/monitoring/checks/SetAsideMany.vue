@@ -17,5 +17,5 @@ function onDone(answer: unknown) {
 <template>
   <el-button v-if="rows.length" @click="open = true">{{ word }} {{ rows.length }} 项</el-button>
   <RequestForm v-model:open="open" :path="`/api/findings/${act}`" :title="`${word} ${rows.length} 项异常发现`" :verb="word"
-    next="每项都记入您的姓名和理由；搁置的不计入综合得分，可以恢复。" :extra-body="{ ids: rows.map(row => row.id) }" @done="onDone" />
+    next="每项均记入您的姓名和理由；搁置后不计入综合得分，可恢复。" :extra-body="{ ids: rows.map(row => row.id) }" @done="onDone" />
 </template>

@@ -6,5 +6,5 @@ import { showSuccess, showProblem } from '@/ui/feedback'
 export function sayEach(word: string, { done, refused, note }: Schemas['DecideEachAnswer']) {
   showSuccess(done > 1 || refused.length ? `${word}，共 ${done} 项` : word)
   if (note) showProblem(new Problem(422, 'not-reached', note))
-  if (refused.length) showProblem(new Problem(422, 'some-refused', `${refused.length} 项没有办成：${[...new Set(refused.map(one => one.why))].join('')}`))
+  if (refused.length) showProblem(new Problem(422, 'some-refused', `${refused.length} 项办理失败：${[...new Set(refused.map(one => one.why))].join('')}`))
 }

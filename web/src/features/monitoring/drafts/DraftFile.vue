@@ -31,9 +31,9 @@ const ruleHeader = computed(() => JSON.parse(load.data.value?.text ?? '{}') as {
 const isVerifying = computed(() => isUploaded.value && currentAct.value === 'enact')
 const consequenceText = computed(() => {
   const draft = load.data.value?.draft
-  if (currentAct.value !== 'enact') return '草案留在列表中，不再能试算和施行。'
-  if (!isUploaded.value) return `自 ${draft?.inForceFrom} 起的数据按此判定；以前的判定不变。`
-  return `记入您的姓名，自 ${draft?.inForceFrom} 起适用。${draft?.kind === 'limits' ? '此后的数据将按新限值重新判定。' : ''}有错时再导入一份更正。`
+  if (currentAct.value !== 'enact') return '草案保留在列表中，无法再试算和施行。'
+  if (!isUploaded.value) return `自 ${draft?.inForceFrom} 起的数据按此判定；此前的判定不变。`
+  return `记入您的姓名，自 ${draft?.inForceFrom} 起适用。${draft?.kind === 'limits' ? '此后的数据将按新限值重新判定。' : ''}如有误，可重新导入更正。`
 })
 
 const endFields = computed(() =>
@@ -49,13 +49,13 @@ const endFields = computed(() =>
             <h1 class="in-row">{{ data.draft.title }} <StateTag v-bind="draftStates[data.draft.state]" /></h1>
             <p class="hint">
               {{ data.draft.kindWord }} · {{ ruleHeader.issuer }} · {{ data.draft.document }} · 自 {{ dayText(data.draft.inForceFrom) }} 施行
-              <template v-if="ruleHeader.in_force_until">，至 {{ ruleHeader.in_force_until }}</template><template v-if="ruleHeader.corrects"> · 更正已有的一版</template>
+              <template v-if="ruleHeader.in_force_until">，至 {{ ruleHeader.in_force_until }}</template><template v-if="ruleHeader.corrects"> · 更正已有版本</template>
             </p>
           </div>
           <ActionButtons :acts="acts" @act="key => { currentAct = key }" />
         </header>
         <el-alert v-if="isUploaded && data.draft.state === 'draft'" type="warning" :closable="false" show-icon
-          :title="`尚未生效。下面是将要保存的内容，${data.mine ? '已进入法制审核人员和局领导的待办，由您以外的一人' : '请法制审核人员或者局领导'}对照原文逐项核对后施行。`" />
+          :title="`尚未生效。以下为将要保存的内容，${data.mine ? '已进入法制审核人员和局领导的待办，由您以外的一人' : '请法制审核人员或局领导'}对照原文逐项核对后施行。`" />
         <section class="card">
           <el-descriptions :column="2" border size="small">
             <el-descriptions-item label="起草">{{ data.draft.draftedByName }}，<DateTimeText :value="data.draft.draftedAt" /></el-descriptions-item>
@@ -74,7 +74,7 @@ const endFields = computed(() =>
         <section class="card"><h2>办理记录</h2><HistoryList :entries="historyOf(data.steps)" /></section>
       </div>
       <RequestForm v-if="currentAct === 'try'" open :path="`/api/rule-drafts/${id}/trials`" title="在历史数据上试算" verb="开始试算"
-        next="按草案和现行规则各判一遍，只列出不同的结果，不写入任何判定。" :initial="{ from: today(-30), to: today(-1) }" @update:open="currentAct = ''"
+        next="按草案和现行规则分别判定，仅列出不同的结果，不写入任何判定。" :initial="{ from: today(-30), to: today(-1) }" @update:open="currentAct = ''"
         @done="load.reload()" />
       <RequestForm v-else-if="currentAct" open :path="`/api/rule-drafts/${id}/${currentAct}`" :title="`${verb}：${data.draft.title}`" :verb="verb"
         :next="consequenceText" :own="endFields" :extra-body="{ version: data.draft.version }" @update:open="currentAct = ''" @done="load.reload()" />

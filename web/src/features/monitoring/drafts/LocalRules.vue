@@ -12,12 +12,12 @@ import { dayText, plainText } from '@/ui/format'
 
 /** 本地规则: for each kind of rule, the bureau's uploads, the drafts awaiting a second person's check, and what applies without an upload. */
 const kinds = [
-  { law: 'limits', key: 'emission-standard', name: '排放标准', without: '地方标准、本系统没有的国家标准和修改单，都从这里导入。' },
-  { law: 'noise-emission', key: 'noise-standard', name: '噪声排放标准', without: '系统未内置 GB 12523-2025，导入后才能判定2026年起的建筑施工噪声。' },
-  { law: 'plan-indicators', key: 'plan-targets', name: '规划指标', without: '可以不设；不会用其他城市的规划来衡量本单位。' },
-  { law: 'enforcement-matters', key: 'enforcement-matters', name: '执法事项目录', without: '导入之前使用本系统的样本目录。' },
-  { law: 'complaint-rewards', key: 'reward-rule', name: '举报奖励标准', without: '本系统只带有陕西省的标准，其他地方导入后才能提出奖励。' },
-  { law: 'cards', key: 'card-rule', name: '黄红牌办法', without: '本系统只带有陕西省的办法；本地没有这项制度的不用导入。' },
+  { law: 'limits', key: 'emission-standard', name: '排放标准', without: '地方标准、本系统未收录的国家标准和修改单，均在此导入。' },
+  { law: 'noise-emission', key: 'noise-standard', name: '噪声排放标准', without: '系统未内置 GB 12523-2025，导入后方可判定2026年起的建筑施工噪声。' },
+  { law: 'plan-indicators', key: 'plan-targets', name: '规划指标', without: '可不设置；系统不会用其他城市的规划来衡量本单位。' },
+  { law: 'enforcement-matters', key: 'enforcement-matters', name: '执法事项目录', without: '导入前使用本系统的样本目录。' },
+  { law: 'complaint-rewards', key: 'reward-rule', name: '举报奖励标准', without: '本系统仅内置陕西省的标准，其他地区导入后方可提出奖励。' },
+  { law: 'cards', key: 'card-rule', name: '黄红牌办法', without: '本系统仅内置陕西省的办法；如本地无该制度，无需导入。' },
 ]
 const session = useSession()
 const mayImport = computed(() => !load.data.value?.refused && ['confirmRules', 'editSources', 'dispatchTasks'].some(duty => session.may(duty)))
@@ -39,8 +39,8 @@ const ofKind = <T extends { kind: string }>(rows: readonly T[], law: string) => 
         <header class="card">
           <PageTitle />
           <p v-if="data.refused" class="hint">{{ data.refused }}</p>
-          <p v-else class="hint">由执法负责人、监控中心、监管科室或者法制审核用表格导入，另一名法制审核人员或者局领导核对原文后施行。填写有误的再导入一份即可更正。</p>
-          <p v-if="data.waiting" class="waits"><RouterLink to="/rules/needed">办案前还有 {{ data.waiting }} 项规则要由法制审核确认 ›</RouterLink></p>
+          <p v-else class="hint">由执法负责人、监控中心、监管科室或法制审核用表格导入，另一名法制审核人员或局领导核对原文后施行。如填写有误，重新导入即可更正。</p>
+          <p v-if="data.waiting" class="waits"><RouterLink to="/rules/needed">办案前还有 {{ data.waiting }} 项规则须由法制审核确认 ›</RouterLink></p>
         </header>
         <section v-for="kind in kinds" :key="kind.key" class="card" :aria-label="kind.name">
           <div class="head">
@@ -59,7 +59,7 @@ const ofKind = <T extends { kind: string }>(rows: readonly T[], law: string) => 
             </li>
           </ul>
           <details v-if="kind.law === 'limits'">
-            <summary class="gap-above">现在可以选用 {{ data.standards.length }} 项，其中 {{ data.standards.filter(one => one.changed).length }} 项要注意修改单或者新版本</summary>
+            <summary class="gap-above">当前可选用 {{ data.standards.length }} 项，其中 {{ data.standards.filter(one => one.changed).length }} 项需注意修改单或新版本</summary>
             <ul class="unmarked">
               <li v-for="one in data.standards" :key="one.standardNo">
                 <RouterLink :to="{ path: '/rules', query: { q: one.standardNo } }">{{ plainText(one.standardNo) }} {{ plainText(one.title) }}</RouterLink>

@@ -23,15 +23,15 @@ async function save() { draftId = (await call('POST', '/api/rule-drafts', { text
 <template>
   <div class="card page">
     <h1 class="gap-below">起草规则</h1>
-    <FormPage v-model="model" name="rule-draft" verb="保存草案" next="草案保存后可以在历史数据上试算；由另一名法制人员施行之前，不影响任何判定。" :save="save"
+    <FormPage v-model="model" name="rule-draft" verb="保存草案" next="草案保存后可在历史数据上试算；由另一名法制人员施行前，不影响任何判定。" :save="save"
       @saved="$router.replace(`/rule-drafts/${draftId}`)" @cancel="$router.back()">
       <FormField v-slot="{ id }" field="base" label="以现行规则为底稿">
-        <el-select :id="id" v-model="model.base" filterable placeholder="选一份现行规则，复制它的内容" @change="copyRule">
+        <el-select :id="id" v-model="model.base" filterable placeholder="选择一份现行规则，复制其内容" @change="copyRule">
           <el-option v-for="rule in rules.data.value ?? []" :key="rule.digest" :value="rule.digest"
             :label="`${rule.document} ${rule.title}（${rule.inForceFrom} 起）`" />
         </el-select>
       </FormField>
-      <FormField v-slot="{ id }" field="text" label="规则文件" required hint="修改数值；in_force_from 改成新规则的施行日期（晚于今天）；document、clause、trust、origin 如实填写来源。">
+      <FormField v-slot="{ id }" field="text" label="规则文件" required hint="修改数值；in_force_from 改为新规则的施行日期（晚于今天）；document、clause、trust、origin 如实填写来源。">
         <el-input :id="id" v-model="model.text" type="textarea" :rows="22" class="text" spellcheck="false" />
       </FormField>
       <FormField v-slot="{ id }" field="reason" label="修改理由" required>

@@ -29,7 +29,7 @@ const looks = {
 <template>
   <section class="card">
     <h2 class="gap-below">试算</h2>
-    <p v-if="!trials.length" class="hint">尚未试算。试算按草案和现行规则各判一遍历史数据，只列出不同的结果。</p>
+    <p v-if="!trials.length" class="hint">尚未试算。试算按草案和现行规则分别判定历史数据，仅列出不同的结果。</p>
     <el-table v-else :data="trials" size="small" highlight-current-row @row-click="(row: Trial) => { if (row.doneAt) chosenId = row.id }">
       <TableColumn v-slot="{ row }" :of="trials" label="数据时段" width="210">{{ row.from }} 至 {{ row.to }}</TableColumn>
       <TableColumn v-slot="{ row }" :of="trials" label="进度" min-width="180">
@@ -47,7 +47,7 @@ const looks = {
       :shows="['startAt', 'change', 'enterpriseName', 'outletName', 'factorName', 'before', 'after', 'afterSentence']" :looks="looks"
       row-key="position" :states="tabsOf(changes)" search-for="企业、排放口、因子" :by-division="false"
       :row-path="row => (ofClues ? `/findings?outletId=${row.outletId}` : `/outlets/${row.outletId}/verdicts`)"
-      :empty="{ title: '没有不同的结果', detail: '按草案和按现行规则判定结果不同的数据列在这里。' }" />
+      :empty="{ title: '暂无不同的结果', detail: '按草案和按现行规则判定结果不同的数据在此列出。' }" />
   </div>
 </template>
 

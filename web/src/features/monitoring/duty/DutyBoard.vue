@@ -65,7 +65,7 @@ async function send(body: FormValues) {
     return
   }
   const result = await call('POST', '/api/duty/alarms/acknowledge', { ids: formAlarms.value.map(one => one.id), note })
-  if (result.answered) showSuccess(`已处置 ${result.answered} 条警情`)
+  if (result.answered) showSuccess(`已处置 ${result.answered} 条报警`)
   if (result.refused.length) ElMessage({ type: 'warning', message: result.refused.join('；'), duration: 8000, showClose: true })
 }
 function onDone() {
@@ -84,11 +84,11 @@ function onDone() {
           处置所选 {{ chosenIds.length }} 条
         </el-button>
         <el-switch v-model="isSoundOn" active-text="声音提醒" aria-label="声音提醒" />
-        <RouterLink to="/duty/alarms">警情记录 ›</RouterLink>
+        <RouterLink to="/duty/alarms">报警记录 ›</RouterLink>
       </header>
       <LoadState :load="alarms">
         <template #default="{ data }">
-          <EmptyState v-if="data.items.length === 0" kind="empty" title="没有未处置的警情" detail="超标、断线、数据缺失和督办逾期一出现就显示在这里，并可用声音提醒。" />
+          <EmptyState v-if="data.items.length === 0" kind="empty" title="暂无未处置的报警" detail="超标、断线、数据缺失和督办逾期发生后即在此显示，并可开启声音提醒。" />
           <ol v-else class="alarms unmarked">
             <li v-for="alarm in sortBySeverity(data.items)" :key="alarm.id" :class="`level-${alarm.colour}`">
               <input v-if="session.may('standDuty')" v-model="chosenIds" type="checkbox" :value="alarm.id"
@@ -104,18 +104,18 @@ function onDone() {
                 <p v-for="line in alarm.sentence.split('\n')" :key="line">{{ plainText(line) }}</p>
                 <AlarmPictures :alarm="alarm.id" />
                 <OutletVideo :outlet="alarm.outletId" />
-                <p class="hint">{{ shortText(alarm.at) }} · 警情{{ alarm.position }} · <RouterLink :to="alarm.path">查看详情</RouterLink></p>
+                <p class="hint">{{ shortText(alarm.at) }} · 报警{{ alarm.position }} · <RouterLink :to="alarm.path">查看详情</RouterLink></p>
               </div>
               <el-button v-if="session.may('standDuty')" size="small" type="primary" class="act" @click="openForm([alarm])">处置</el-button>
             </li>
           </ol>
-          <p v-if="data.total > data.items.length" class="hint">只显示最近 {{ data.items.length }} 条，其余见警情记录。</p>
+          <p v-if="data.total > data.items.length" class="hint">仅显示最近 {{ data.items.length }} 条，其余见报警记录。</p>
         </template>
       </LoadState>
     </section>
     <DutyDesk :load="currentDuty" @changed="onDone" />
     <RequestForm v-model:open="open" path="/api/duty/alarms/acknowledge" verb="记录处置" :send="send"
-      :title="formAlarms.length > 1 ? `处置 ${formAlarms.length} 条警情` : `处置警情：${plainText(formAlarms[0]?.title ?? '')}`" @done="onDone">
+      :title="formAlarms.length > 1 ? `处置 ${formAlarms.length} 条报警` : `处置报警：${plainText(formAlarms[0]?.title ?? '')}`" @done="onDone">
       <template #above>
         <p v-for="one in formAlarms.slice(0, 6)" :key="one.id">{{ plainText(one.enterpriseName) }}：{{ plainText(one.sentence.split('\n')[0]!) }}</p>
         <p v-if="formAlarms.length > 6" class="hint">另有 {{ formAlarms.length - 6 }} 条</p>

@@ -15,7 +15,7 @@ const emit = defineEmits<{ changed: [] }>()
     <h2>当前值班</h2>
     <LoadState :load="load" :rows="3">
       <template #default="{ data }">
-        <p v-if="data.shifts.length === 0" class="hint">现在没有排班。<RouterLink to="/duty/roster">去排班 ›</RouterLink></p>
+        <p v-if="data.shifts.length === 0" class="hint">当前无排班。<RouterLink to="/duty/roster">去排班 ›</RouterLink></p>
         <dl v-for="shift in data.shifts" :key="shift.id">
           <dt class="small-text">{{ plainText(shift.organisationName) }} · {{ shift.name }}</dt>
           <dd class="in-row to-ends gap-below"><b>{{ plainText(peopleOf(shift)) }}</b><span class="hint">至 {{ shortText(shift.toAt) }}</span></dd>
@@ -27,9 +27,9 @@ const emit = defineEmits<{ changed: [] }>()
           </p>
         </template>
         <section v-if="data.waiting" class="waiting box-caution">
-          <h3>等您接班</h3>
+          <h3>待您接班</h3>
           <p>{{ plainText(data.waiting.givenBy) }}（{{ data.waiting.shiftName }}）：{{ plainText(data.waiting.note) }}</p>
-          <p class="hint">处置警情 {{ data.waiting.handled }} 条，移交 {{ data.waiting.openItems.length }} 项</p>
+          <p class="hint">处置报警 {{ data.waiting.handled }} 条，移交 {{ data.waiting.openItems.length }} 项</p>
           <ul class="bulleted gap-around">
             <li v-for="(item, at) in data.waiting.openItems.slice(0, 8)" :key="at">
               <RouterLink :to="item.path">{{ item.kind }}：{{ plainText(item.title) }}</RouterLink>
@@ -39,7 +39,7 @@ const emit = defineEmits<{ changed: [] }>()
             :extra-body="{ version: data.waiting.version }" @done="emit('changed')" />
         </section>
         <p class="acts in-row-wide">
-          <RequestButton v-if="data.mine" path="/api/duty/handovers" word="交班" verb="签名交班" secondary next="未处置的警情和逾期督办自动列入移交事项。"
+          <RequestButton v-if="data.mine" path="/api/duty/handovers" word="交班" verb="签名交班" secondary next="未处置的报警和逾期督办自动列入移交事项。"
             success="已交班，等待接班人签收" :extra-body="{ shiftId: data.mine.id }" @done="emit('changed')" />
           <RouterLink to="/duty/roster">值班表 ›</RouterLink>
           <RouterLink to="/duty/handovers">交接班记录 ›</RouterLink>

@@ -8,7 +8,7 @@ import { plainText, shortText } from '@/ui/format'
   <ListPage name="duty-handovers" path="/api/duty/handovers" search-for="单位、交班人、记录" :by-division="false" :initial="{ from: '', to: '' }"
     :row-title="row => `${row.organisationName} ${row.shiftName}`"
     :shows="['organisationName', 'shiftName', 'fromAt', 'givenBy', 'givenAt', 'takenBy', 'takenAt', 'handled', 'open', 'note']"
-    :empty="{ title: '暂无交接班记录', detail: '值班人员在“值守”页交班，下一班签收后，双方签名的记录留在这里。', from: '/duty' }">
+    :empty="{ title: '暂无交接班记录', detail: '值班人员在“值守”页交班，下一班签收后，双方签名的记录在此留存。', from: '/duty' }">
     <template #filters="{ filter }"><DayRange v-model:from="filter.from" v-model:to="filter.to" /></template>
     <template #drawer="{ row }">
       <div class="handover in-column">
@@ -16,7 +16,7 @@ import { plainText, shortText } from '@/ui/format'
         <dl class="facts term-list">
           <dt>值班时段</dt>
           <dd>{{ shortText(row.fromAt) }} 至 {{ shortText(row.toAt) }}</dd>
-          <dt>处置警情</dt>
+          <dt>处置报警</dt>
           <dd>{{ row.handled }} 条</dd>
           <dt>交班</dt>
           <dd>{{ plainText(row.givenBy) }}，{{ shortText(row.givenAt) }}</dd>
@@ -27,7 +27,7 @@ import { plainText, shortText } from '@/ui/format'
           <dd v-else>待接班</dd>
         </dl>
         <h3>移交事项 <small class="hint">{{ row.openItems.length }} 项</small></h3>
-        <p v-if="row.openItems.length === 0" class="hint">没有移交事项。</p>
+        <p v-if="row.openItems.length === 0" class="hint">无移交事项。</p>
         <ul v-else>
           <li v-for="(item, at) in row.openItems" :key="at">
             <span class="hint">{{ item.kind }}</span>

@@ -27,7 +27,7 @@ async function send(body: FormValues, { to, turns }: FormValues) {
 </script>
 
 <template>
-  <RequestButton path="/api/duty/shifts" word="排班" permission="keepRoster" next="按所选顺序轮换；有变动再逐班换人。" :overrides="fitFields" :send="send"
+  <RequestButton path="/api/duty/shifts" word="排班" permission="keepRoster" next="按所选顺序轮换；如有变动可逐班换人。" :overrides="fitFields" :send="send"
     :initial="() => ({ from: today(), to: today(29), turns: 'two', perShift: 1 })" @open="organisations.reload">
     <template #from="{ values }"><DayRange v-model:from="values.from as string" v-model:to="values.to as string" planned /></template>
   </RequestButton>

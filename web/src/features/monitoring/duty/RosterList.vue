@@ -22,7 +22,7 @@ const people = useLoad(async () => choicesFrom(await readPeople()))
     :shows="['organisationName', 'state', 'name', 'fromAt', 'toAt', 'names']"
     :adds="{ after: 'names', column: { key: 'editedBy', label: '排班人', width: 100, hidden: true } }"
     :states="[{ key: 'now', word: '在班' }, { key: 'coming', word: '未到' }, { key: 'past', word: '已过' }]" :initial="{ from: today(), to: '' }"
-    :row-class="row => row.mine ? 'mine' : ''" :empty="{ title: '尚未排班', detail: '选单位、日期、班次和轮换的人员，一次排出一段时间的24小时值班；之后可以逐班换人。' }">
+    :row-class="row => row.mine ? 'mine' : ''" :empty="{ title: '尚未排班', detail: '选择单位、日期、班次和轮换的人员，一次排出一段时间的24小时值班；此后可逐班换人。' }">
     <template #filters="{ filter }"><DayRange v-model:from="filter.from" v-model:to="filter.to" /></template>
     <template #actions="{ reload }"><MakeRoster :people="people.data.value ?? {}" @done="reload" /></template>
     <template v-if="session.may('keepRoster')" #row-actions="{ row }">

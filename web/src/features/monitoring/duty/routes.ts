@@ -5,7 +5,7 @@ export default [
     path: '/duty', component: () => import('./DutyBoard.vue'),
     meta: { permission: 'readDuty' },
   },
-  { path: '/duty/alarms', component: () => import('./AlarmList.vue'), meta: { title: '警情记录', permission: 'readDuty' } },
+  { path: '/duty/alarms', component: () => import('./AlarmList.vue'), meta: { title: '报警记录', permission: 'readDuty' } },
   {
     path: '/duty/roster', component: () => import('./RosterList.vue'),
     meta: { title: '值班表', permission: 'readDuty' },

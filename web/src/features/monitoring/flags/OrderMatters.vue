@@ -19,7 +19,7 @@ const load = useLoad(async () => {
         <li v-for="matter in data" :key="matter.id">
           <RouterLink :to="matter.path">{{ matter.kind }} {{ matter.title }}</RouterLink>（{{ matter.state }}）
         </li>
-        <li v-if="!data.length" class="hint">在您能查看的范围内，没有由它产生的线索或者案件。</li>
+        <li v-if="!data.length" class="hint">在您能查看的范围内，无由此产生的线索或案件。</li>
       </ul>
     </template>
   </LoadState>

@@ -16,7 +16,7 @@ const series = computed(() => ([['sent', '每5分钟发出'], ['waiting', '待�
   <dl class="figures">
     <div v-if="running">
       <dt>线路</dt>
-      <dd><StateTag v-bind="figures.attended ? words.RelayLine[figures.line] : { word: '没有程序在转发', tone: 'bad' }" /></dd>
+      <dd><StateTag v-bind="figures.attended ? words.RelayLine[figures.line] : { word: '暂无正在转发的程序', tone: 'bad' }" /></dd>
       <dd class="hint">自 {{ shortText(figures.lineSince) }}</dd>
     </div>
     <div>
@@ -28,7 +28,7 @@ const series = computed(() => ([['sent', '每5分钟发出'], ['waiting', '待�
     <div><dt>监控点（个）</dt><dd class="big">{{ numberText(figures.monitors) }}</dd></div>
   </dl>
   <SeriesChart v-if="figures.curve.length > 1" :series="series" :height="200" />
-  <p v-else class="hint">转发几分钟后，这里显示最近24小时的曲线。</p>
+  <p v-else class="hint">转发几分钟后，在此显示最近24小时的曲线。</p>
 </template>
 
 <style scoped>

@@ -35,7 +35,7 @@ const summariseMns = (mns: readonly string[]) => (mns.length > 3 ? `${mns.slice(
             <p v-if="data.resending" role="status">正在补发 {{ stretchText(data.resending.from, data.resending.until) }} 的报文。</p>
             <template v-if="data.held.length">
               <h3 class="subheading">单独排队的监控点</h3>
-              <p class="hint">它们的报文尚未得到应答，或者正在补发，不影响其他监控点。长期不减少的，多是平台没有登记这个 MN。</p>
+              <p class="hint">这些监控点的报文尚未得到应答，或正在补发，不影响其他监控点。如长期不减少，通常是平台未登记该 MN。</p>
               <el-table :data="data.held" size="small">
                 <TableColumn v-slot="{ row }" :of="data.held" label="MN" width="240">{{ row.mn }}</TableColumn>
                 <TableColumn v-slot="{ row }" :of="data.held" label="监控点">{{ plainText(row.name) || '无' }}</TableColumn>
@@ -43,7 +43,7 @@ const summariseMns = (mns: readonly string[]) => (mns.length > 3 ? `${mns.slice(
               </el-table>
             </template>
             <h3 class="subheading">最近的故障</h3>
-            <el-table :data="data.faults" size="small" empty-text="没有故障">
+            <el-table :data="data.faults" size="small" empty-text="暂无故障">
               <TableColumn v-slot="{ row }" :of="data.faults" label="最近一次" width="160">{{ shortText(row.at) }}</TableColumn>
               <TableColumn v-slot="{ row }" :of="data.faults" label="情况">{{ plainText(row.words) }}</TableColumn>
               <TableColumn v-slot="{ row }" :of="data.faults" label="次数" width="80" align="right">{{ row.times }}</TableColumn>

@@ -29,7 +29,7 @@ const fitFields = (): FieldOverrides => ({
 
 <template>
   <RequestForm v-model:open="open" :path="file ? `/api/relays/${file.thing.id}/change` : '/api/relays'" :title="file ? '修改转发' : '新增上级平台'"
-    :verb="file ? '保存' : '开始转发'" :next="file ? '对尚未发出的报文同样适用' : '从现在收到的报文起转发；以前的可以补发'" wide :overrides="fitFields"
+    :verb="file ? '保存' : '开始转发'" :next="file ? '对尚未发出的报文同样适用' : '自此后收到的报文起转发；此前的报文可补发'" wide :overrides="fitFields"
     :order="['name', 'address', 'port', 'commands', 'area', 'perMonitor']" :initial="file ? toValues(file.thing) : newRelay" :more="readLists"
     :extra-body="file && { version: file.version }" />
 </template>

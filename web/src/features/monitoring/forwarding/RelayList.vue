@@ -29,8 +29,8 @@ const isFormOpen = ref(false)
       <template #default="{ data }">
         <EmptyState v-if="!data.platforms.length" class="card" kind="empty" title="尚未向上级平台转发"
           :detail="data.networks.length
-            ? '数采仪的报文可以原样转发给省、部等多个平台，各排各的队，线路恢复后自动续传。由监控工程师新增。'
-            : '报文带有数采仪的密码，只发往运维人员允许的网段。请运维人员设置允许转发的网段后重启，再由监控工程师新增平台。'" />
+            ? '数采仪的报文可原样转发给省、部等多个平台，各平台分别排队，线路恢复后自动续传。由监控工程师新增。'
+            : '报文带有数采仪的密码，仅发往运维人员允许的网段。请运维人员设置允许转发的网段后重启，再由监控工程师新增平台。'" />
         <section v-for="{ relay, figures } in data.platforms" :key="relay.id" class="card">
           <h2>
             <RouterLink :to="`/relays/${relay.id}`">{{ plainText(relay.name) }}</RouterLink>

@@ -17,7 +17,7 @@ const formatValue = (value: number | null | undefined) => (value === null || val
       <StateTag :word="furnace.condition" :tone="furnace.condition === '正常运行' ? 'good' : 'blue'" />
       <span class="grow" />
       <RouterLink :to="`/marks/desk?outlet=${furnace.outletId}&day=${furnace.day}`">
-        {{ mayMark ? '标记' : '标记台' }}
+        {{ mayMark ? '标记' : '标记填报' }}
       </RouterLink>
       <RouterLink :to="`/readings?outlet=${furnace.outletId}`">曲线</RouterLink>
     </header>
@@ -25,7 +25,7 @@ const formatValue = (value: number | null | undefined) => (value === null || val
       <div class="heat" :class="{ cold: furnace.celsius !== null && furnace.celsius < furnace.threshold }">
         <span class="hint">炉膛温度</span>
         <b>{{ furnace.celsius === null ? '无数据' : `${numberText(furnace.celsius, 1)}℃` }}</b>
-        <span class="hint">{{ furnace.celsiusAt ? `${shortText(furnace.celsiusAt)}，规定不低于 ${furnace.threshold}℃` : '近30分钟没有收到炉温' }}</span>
+        <span class="hint">{{ furnace.celsiusAt ? `${shortText(furnace.celsiusAt)}，规定不低于 ${furnace.threshold}℃` : '近30分钟未收到炉温' }}</span>
         <p>
           <StateTag v-bind="lowStates[furnace.lowOutcome]" /> 今日低于 {{ furnace.threshold }}℃ <b>{{ furnace.low }}</b> 次，允许 {{ furnace.allowed }}
           次<template v-if="furnace.free">；标记内 {{ furnace.free }} 次不计</template><template v-if="furnace.missing">；缺 {{ furnace.missing }} 个</template>
@@ -49,7 +49,7 @@ const formatValue = (value: number | null | undefined) => (value === null || val
             <td>{{ formatValue(one.hourMean) }}</td>
             <td>{{ one.hourLimit ?? '无' }}</td>
             <td :class="{ over: one.over }">
-              {{ formatValue(one.dayMean) }} <span class="hint">{{ one.hours }} 小时</span><StateTag v-if="one.over" word="超限" tone="bad" />
+              {{ formatValue(one.dayMean) }} <span class="hint">{{ one.hours }} 小时</span><StateTag v-if="one.over" word="高于限值" tone="bad" />
             </td>
             <td>{{ one.dayLimit ?? '无' }}</td>
           </tr>
@@ -69,7 +69,7 @@ const formatValue = (value: number | null | undefined) => (value === null || val
         </li>
       </ul>
       <ul class="marks in-column-close unmarked" aria-label="当天的标记">
-        <li v-if="!furnace.marks.length" class="hint">当天没有标记，按正常运行判定。</li>
+        <li v-if="!furnace.marks.length" class="hint">当天无标记，按正常运行判定。</li>
         <li v-for="mark in furnace.marks" :key="mark.id">
           <RouterLink :to="`/marks/${mark.id}`">{{ mark.name }}</RouterLink> {{ shortText(mark.fromAt) }} 至 {{ shortText(mark.toAt) }}
           <StateTag v-bind="markStates[mark.state]" />

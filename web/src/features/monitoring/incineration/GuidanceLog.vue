@@ -17,10 +17,10 @@ const load = useLoad(() => get(`/api/incineration/plants/${props.enterpriseId}/g
         <h2 class="gap-below">
           云端帮扶
           <span class="hint">{{ data.lines.length }} 次，核查数据 {{ data.dataCount }} 条</span>
-          <RequestButton v-if="data.mayAdd" :path="`/api/incineration/plants/${enterpriseId}/guidance`" word="记一次帮扶" size="small"
+          <RequestButton v-if="data.mayAdd" :path="`/api/incineration/plants/${enterpriseId}/guidance`" word="登记帮扶" size="small"
             :initial="() => ({ day: today(), dataCount: 0 })" @done="load.reload()" />
         </h2>
-        <p v-if="!data.lines.length" class="hint">暂无帮扶记录。远程查看数据、指出问题、给出意见后，在这里记一次。</p>
+        <p v-if="!data.lines.length" class="hint">暂无帮扶记录。远程查看数据、指出问题、给出意见后，在此登记。</p>
         <ul class="in-column unmarked">
           <li v-for="line in data.lines" :key="line.id">
             <b>{{ dayText(line.day) }} {{ plainText(line.topic) }}</b>

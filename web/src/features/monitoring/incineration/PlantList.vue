@@ -13,7 +13,7 @@ import { levelTone } from './plant'
       over: { text: row => (row.over ? `${row.over} 个因子` : '无') },
       exceedanceDays: { text: row => `${row.exceedanceDays} 天` },
     }"
-    :empty="{ title: '没有焚烧厂', detail: '排放口执行 GB 18485 或者 GB 18484 的企业列在这里。点开一家，查看炉温和工况标记的豁免时长。' }">
+    :empty="{ title: '暂无焚烧厂', detail: '排放口执行 GB 18485 或 GB 18484 的企业在此列出。点击企业名称查看炉温和工况标记的豁免时长。' }">
     <template #cell-low="{ row }"><StateTag :word="`${row.low} 次`" :tone="row.low > row.allowed ? 'bad' : row.low >= 3 ? 'near' : 'good'" /></template>
     <template #cell-accountLevel="{ row }">
       <StateTag :word="row.accountLevel ? `已过 ${row.accountLevel}%` : '未达预警'" :tone="levelTone(row.accountLevel)" />

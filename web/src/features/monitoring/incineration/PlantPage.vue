@@ -37,7 +37,7 @@ const probes = ['i33311', 'i33312', 'i33313', 'i33314', 'i33321', 'i33322', 'i33
         <header class="head in-row-wide gap-below">
           <h1>{{ plainText(data.enterpriseName) }}</h1>
           <span class="hint">{{ data.divisionName }} · {{ shortText(data.at) }}</span>
-          <StateTag v-if="data.exceedanceDaysLimit" :word="`本月超标 ${data.exceedanceDays} 天，${data.exceedanceDaysLimit} 天以上限制生产或者停产整治`"
+          <StateTag v-if="data.exceedanceDaysLimit" :word="`本月超标 ${data.exceedanceDays} 天，${data.exceedanceDaysLimit} 天以上限制生产或停产整治`"
             :tone="data.exceedanceDays >= data.exceedanceDaysLimit ? 'bad' : data.exceedanceDays ? 'near' : 'good'" />
           <span class="grow" />
           <span class="day"><el-date-picker v-model="day" type="date" value-format="YYYY-MM-DD" :clearable="false" aria-label="日期" /></span>
@@ -52,14 +52,14 @@ const probes = ['i33311', 'i33312', 'i33313', 'i33314', 'i33321', 'i33322', 'i33
             <FurnaceCard :furnace="furnace" :may-mark="session.may('markData')" />
             <p v-if="session.may('editSources')" class="settings">
               <button type="button" class="as-link" @click="editedFurnace = furnace">设置（名称、测点、公开）</button> <span class="hint">
-                {{ furnace.shown ? '已公开' : '不公开' }}{{ furnace.spareProbes.length ? `，不用测点 ${furnace.spareProbes.join('、')}` : '' }}
+                {{ furnace.shown ? '已公开' : '不公开' }}{{ furnace.spareProbes.length ? `，停用测点 ${furnace.spareProbes.join('、')}` : '' }}
               </span>
             </p>
           </div>
         </div>
         <GuidanceLog :enterprise-id="id" />
         <RequestForm v-if="editedFurnace" open method="PUT" :path="`/api/incineration/furnaces/${editedFurnace.outletId}`" title="焚烧炉设置" verb="保存"
-          next="不用的测点不参与炉膛温度计算；公开的焚烧炉显示在公众网站和嵌入页上。" success="已保存焚烧炉设置" :initial="editedFurnace"
+          next="停用的测点不参与炉膛温度计算；公开的焚烧炉显示在公众网站和嵌入页上。" success="已保存焚烧炉设置" :initial="editedFurnace"
           :overrides="{ spareProbes: { kind: 'several' } }" :extra-body="{ version: editedFurnace.version }" @update:open="editedFurnace = undefined"
           @done="load.reload()">
           <template #spareProbes="{ id: control, values }">

@@ -18,7 +18,7 @@ const formatValue = (value: number | null | undefined) => (value === null || val
     <template #default="{ data }">
       <section class="in-column">
         <h1>{{ plainText(data.name) }} <span class="hint">{{ data.division }}</span></h1>
-        <p v-if="!data.furnaces.length" class="card">这家焚烧厂目前没有公开的焚烧炉。</p>
+        <p v-if="!data.furnaces.length" class="card">该焚烧厂暂无公开的焚烧炉。</p>
         <article v-for="furnace in data.furnaces" :key="furnace.name" class="card">
           <h2>
             {{ plainText(furnace.name) }} <span class="hint">{{ furnace.condition }}</span>

@@ -13,7 +13,7 @@ const load = useLoad(() => get('/api/public/incineration'))
   <p class="hint">生活垃圾、危险废物焚烧厂的炉膛温度和主要污染物小时均值、日均值，由自动监测设备实时上传，未经人工审核，仅供公众监督。</p>
   <LoadState :load="load">
     <template #default="{ data }">
-      <p v-if="data.length === 0" class="card empty">目前没有公开的焚烧厂。焚烧厂联网后在这里公开。</p>
+      <p v-if="data.length === 0" class="card empty">暂无公开的焚烧厂。焚烧厂联网后在此公开。</p>
       <ul v-else class="in-column unmarked gap-above">
         <li v-for="one in data" :key="one.id" class="card">
           <RouterLink :to="`/incineration/${one.id}`"><b>{{ plainText(one.name) }}</b></RouterLink> <span class="hint">{{ one.division }}</span>

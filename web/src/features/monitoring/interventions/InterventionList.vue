@@ -13,8 +13,8 @@ const tabs: StateTab[] = [{ key: 'high', word: '高风险' }, { key: 'medium', w
 
 <template>
   <ListPage name="interventions" path="/api/interventions" :states="tabs" search-for="内容、人员、企业、理由" :initial="{ from: '', to: '' }"
-    :row-title="row => row.kindWord" :empty="{ title: '这段时间没有数据改动记录', detail: '人工审核、标记、重新上传、隔离区释放、规则和档案变更、反控命令都会在这里留痕，不能修改。' }">
-    <template #above><p class="hint note inset">对数据的每一次干预，按风险从高到低。留痕由审核决定、标记经过、数据修订和审计记录直接生成，没有修改入口；不选日期时显示最近30天。</p></template>
+    :row-title="row => row.kindWord" :empty="{ title: '该时段无数据改动记录', detail: '人工审核、标记、重新上传、隔离区释放、规则和档案变更、反控命令均在此记录，不可修改。' }">
+    <template #above><p class="hint note inset">列出对数据的每一次干预，按风险从高到低排序。记录由审核决定、标记经过、数据修订和审计记录直接生成，不可修改；未选择日期时显示最近30天。</p></template>
     <template #filters="{ filter }"><DayRange v-model:from="filter.from" v-model:to="filter.to" class="days" /></template>
     <template #drawer="{ row, close }">
       <dl class="term-list">

@@ -1,5 +1,5 @@
 import type { FeatureRoutes } from '@/frame/routes'
 
 export default [
-  { path: '/interventions', component: () => import('./InterventionList.vue'), meta: { title: '干预留痕', permission: 'readEvidence' } },
+  { path: '/interventions', component: () => import('./InterventionList.vue'), meta: { title: '人工干预记录', permission: 'readEvidence' } },
 ] satisfies FeatureRoutes

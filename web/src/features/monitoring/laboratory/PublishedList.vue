@@ -27,7 +27,7 @@ async function openCheck(row: Row, from: 'lines' | 'measured') {
 <template>
   <ListPage name="self-monitoring-units" path="/api/self-monitoring/units" :initial="{ year: String(usualYear()) }" search-for="企业"
     :row-title="row => row.enterpriseName"
-    :empty="{ title: '没有手工监测的方案和结果', detail: '在企业档案中登记自行监测方案，导入监测结果，再核对企业公开的结果，这里逐家比对。' }">
+    :empty="{ title: '暂无手工监测的方案和结果', detail: '在企业档案中登记自行监测方案，导入监测结果，再核对企业公开的结果，此处逐家比对。' }">
     <template #filters="{ filter }">
       <el-select v-model="filter.year" aria-label="年度"><el-option v-for="year in years" :key="year" :value="year" :label="`${year} 年`" /></el-select>
     </template>
@@ -42,7 +42,7 @@ async function openCheck(row: Row, from: 'lines' | 'measured') {
       </p>
       <p class="acts gap-around">
         <template v-if="session.may('checkOrders')">
-          <el-button size="small" @click="openCheck(row, 'lines')">{{ row.checkedOn ? '补充或者更正公开的结果' : '录入公开的结果' }}</el-button>
+          <el-button size="small" @click="openCheck(row, 'lines')">{{ row.checkedOn ? '补充或更正公开的结果' : '录入公开的结果' }}</el-button>
           <el-button v-if="row.results" size="small" @click="openCheck(row, 'measured')">按监测结果填入后核对</el-button>
         </template>
         <el-button size="small" @click="$router.push(`/sources/${row.id}?part=entries`)">企业档案</el-button>
@@ -50,13 +50,13 @@ async function openCheck(row: Row, from: 'lines' | 'measured') {
       <ul class="unmarked">
         <li v-for="(one, at) in row.differences" :key="at">
           <StateTag v-bind="words.MonitoringGap[one.kind]" /> {{ plainText(`${one.outlet} ${one.factor}，${one.when}`) }}
-          <p v-if="one.kind !== 'unmeasured'" class="hint">监测：{{ one.measured || '没有结果' }}；公开：{{ plainText(one.published) || '没有公开' }}</p>
+          <p v-if="one.kind !== 'unmeasured'" class="hint">监测：{{ one.measured || '没有结果' }}；公开：{{ plainText(one.published) || '未公开' }}</p>
         </li>
       </ul>
     </template>
     <template #foot>
       <RequestForm v-if="checkTarget" v-model:open="isCheckOpen" :path="`/api/self-monitoring/units/${checkTarget.row.id}/published`" verb="保存"
-        :title="`核对公开情况：${checkTarget.row.enterpriseName}`" next="以企业实际公开的为准：不同的改过来，没有公开的删去。"
+        :title="`核对公开情况：${checkTarget.row.enterpriseName}`" next="以企业实际公开的内容为准：不一致的请修改，未公开的请删除。"
         :initial="{ address: checkTarget.sheet.address, checkedOn: today(), lines: checkTarget.lines }"
         :extra-body="{ year: checkTarget.row.year, version: checkTarget.sheet.version }" />
     </template>

@@ -30,9 +30,9 @@ function resultText(row: RowOf<'/api/manual-results'>) {
       limitText: { label: '报告所列限值' },
       unit: { text: row => unitText(row.unit) },
     }"
-    :empty="{ title: '暂无手工监测结果', detail: '执法样品的结果登记后列在这里；监测站或者检测机构的结果表可以导入。' }">
+    :empty="{ title: '暂无手工监测结果', detail: '执法样品的结果登记后在此列出；监测站或检测机构的结果表可导入。' }">
     <template #above>
-      <p class="hint note inset">按排放口在采样当天的限值判定，报告所列的限值只用来核对。点开一行可以看判定的依据。</p>
+      <p class="hint note inset">按排放口在采样当天的限值判定，报告所列的限值仅用于核对。点击记录可查看判定依据。</p>
     </template>
     <template #filters="{ filter }">
       <DayRange v-model:from="filter.from" v-model:to="filter.to" />

@@ -119,7 +119,7 @@ const exportRows = () => perform(() => download('/api/readings/latest/export', {
       <div class="switch" role="group" aria-label="介质">
         <button type="button" :aria-pressed="medium === ''" @click="updateQuery({ medium: 'all' })">全部</button>
         <button v-for="(word, key) in mediumWords" :key="key" type="button" :aria-pressed="medium === key" @click="updateQuery({ medium: key })">
-          {{ word }} {{ countOf(key) }} <span v-if="countOf(key, 'over')" class="red">超限 {{ countOf(key, 'over') }}</span>
+          {{ word }} {{ countOf(key) }} <span v-if="countOf(key, 'over')" class="red">高于限值 {{ countOf(key, 'over') }}</span>
         </button>
       </div>
       <div class="switch" role="group" aria-label="周期">
@@ -135,7 +135,7 @@ const exportRows = () => perform(() => download('/api/readings/latest/export', {
     </header>
     <LoadState :load="load" :rows="16">
       <template #default="{ data }">
-        <EmptyState v-if="data.items.length === 0" class="card" kind="empty" title="暂无排放口联网" detail="在企业档案里登记排放口和数采仪，收到第一组数据后显示在这里。">
+        <EmptyState v-if="data.items.length === 0" class="card" kind="empty" title="暂无排放口联网" detail="在企业档案中登记排放口和数采仪，收到第一组数据后在此显示。">
           <el-button type="primary" @click="router.push('/sources')">登记企业</el-button>
         </EmptyState>
         <template v-else>
@@ -147,9 +147,9 @@ const exportRows = () => perform(() => download('/api/readings/latest/export', {
                 <StateSquare :state="key" />{{ word }} <b>{{ data.counts[key] ?? 0 }}</b>
               </button>
               <button v-if="state === 'within'" type="button" aria-pressed="true" @click="updateQuery({ state: '' })">
-                未超限 <b>{{ data.items.filter(isWithin).length }}</b>
+                未高于限值 <b>{{ data.items.filter(isWithin).length }}</b>
               </button>
-              <span class="hint">一格一个排放口，点格子到那一行</span>
+              <span class="hint">每格代表一个排放口，点击可定位到对应行</span>
             </div>
             <CitySquares :rows="data.items" :shown="matchesFilter" @pick="revealRow" />
           </section>
@@ -157,12 +157,12 @@ const exportRows = () => perform(() => download('/api/readings/latest/export', {
             <LatestTable v-if="shownRows.length" ref="table" :rows="shownRows" :medium="medium" :curve-of="kind === 'day' ? '30 天' : '24 小时'" :name-of="nameOf"
               :fresh="changedCells"
               @look="showCard" @leave="hideCard" />
-            <EmptyState v-else kind="nothing-found" title="没有符合条件的排放口" detail="可减少条件再看。">
+            <EmptyState v-else kind="nothing-found" title="暂无符合条件的排放口" detail="请减少条件后重试。">
               <el-button @click="q = ''; updateQuery({ state: '', q: '' })">重置条件</el-button>
             </EmptyState>
             <footer>
-              <span>{{ shownRows.length }} 个{{ medium ? mediumWords[medium] : '' }}排放口，按离限值远近排列</span>
-              <span class="legend"><i class="fine" />格内填满即到限值 <i class="amber" />达到 80% <i class="rose" />超过限值</span>
+              <span>{{ shownRows.length }} 个{{ medium ? mediumWords[medium] : '' }}排放口，按接近限值的程度排列</span>
+              <span class="legend"><i class="fine" />格内填满即达到限值 <i class="amber" />达到 80% <i class="rose" />超过限值</span>
             </footer>
           </section>
         </template>

@@ -13,5 +13,5 @@ it('tells an outlet without limits from one without data', () => {
   const table = mount(LatestTable, {
     props: { rows, medium: 'air', curveOf: '', nameOf: String, fresh: new Set<string>() }, global: { stubs: { RouterLink: RouterLinkStub } },
   })
-  expect(table.findAll('.why b').map(words => words.text())).toEqual(['有数据，没有限值', '近期没有数据'])
+  expect(table.findAll('.why b').map(words => words.text())).toEqual(['有数据，无限值', '近期无数据'])
 })

@@ -29,7 +29,7 @@ watch(() => props.medium, () => { box.value?.scrollTo({ top: 0 }) })
 const worstOf = (row: LatestRow) => row.values.find(value => value.code === row.worst)
 const fillOf = (value: LatestValue) => ({ width: `${Math.min(100, (value.share ?? 0) * 100)}%` })
 const limitOf = (value: LatestValue) => (value.limit === null ? '' : value.lower === null ? `/${value.limit}` : `/${value.lower}-${value.limit}`)
-const describeSilence = (row: LatestRow) => (row.at ? `${whenText(row.at)} 以后没有数据` : '近期没有数据')
+const describeSilence = (row: LatestRow) => (row.at ? `${whenText(row.at)} 后无数据` : '近期无数据')
 
 function emitLook(event: Event, row: LatestRow, value: LatestValue) { emit('look', row, value.code, event.currentTarget as HTMLElement) }
 
@@ -68,7 +68,7 @@ defineExpose({
           <td><StateTag v-bind="words.LatestState[row.state]" /></td>
           <td v-if="row.note" :colspan="columns.length + extraCols.length" class="why"><b>{{ describeSilence(row) }}</b> · {{ row.note }}</td>
           <td v-else-if="row.values.length === 0" :colspan="columns.length + extraCols.length" class="why">
-            <b>有数据，没有限值</b> · 请在企业档案中登记这个排放口的因子和排放标准
+            <b>有数据，无限值</b> · 请在企业档案中登记该排放口的因子和排放标准
           </td>
           <template v-else>
             <td v-for="column in columns" :key="column.key" class="cell">

@@ -31,7 +31,7 @@ const exceedanceRun = computed(() => {
 })
 const excessText = computed(() => {
   const share = value.value?.lower === null ? value.value.share ?? 0 : 0
-  return share > 1 ? `超限 ${numberText(share - 1, 2)} 倍` : undefined
+  return share > 1 ? `高于限值 ${numberText(share - 1, 2)} 倍` : undefined
 })
 
 const cardPosition = computed(() => {
@@ -53,7 +53,7 @@ const cardPosition = computed(() => {
       </p>
       <SparkLine v-if="points.length" :values="points.map(point => (point.valid ? point.value : null))" :limit="value?.limit" :lower="value?.lower" :width="306"
         :height="86" />
-      <p v-else class="quiet">{{ load.loading.value ? '正在读取曲线' : '这段时间没有小时值' }}</p>
+      <p v-else class="quiet">{{ load.loading.value ? '正在读取曲线' : '该时段无小时值' }}</p>
       <p v-if="points.length" class="ends">
         <span>{{ shortText(points[0]!.at) }}</span><span>{{ minuteText(points[points.length - 1]!.at).slice(11) }}</span>
       </p>

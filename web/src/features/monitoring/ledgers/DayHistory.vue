@@ -23,7 +23,7 @@ const load = useLoad(() => get('/api/ledgers/history', { outletId: props.outlet,
         </li>
       </ul>
       <h3 class="muted gap-above">填报与更正</h3>
-      <p v-if="data.lines.length === 0" class="hint">当日没有台账，按进水口监测衡算。</p>
+      <p v-if="data.lines.length === 0" class="hint">当日无台账，按进水口监测衡算。</p>
       <ul v-else class="bulleted">
         <li v-for="one in data.lines" :key="one.id" :class="{ earlier: one.supersededAt }">
           {{ one.said }}<br>

@@ -14,14 +14,14 @@ const lines = computed(() => (load.data.value?.lines ?? []).filter(line => !line
 function fitLoggers(): FieldOverrides {
   const loggers = load.data.value?.loggers ?? []
   const choices = Object.fromEntries(loggers.map(one => [one.mn, `${one.name} ${one.mn}`]))
-  return { mn: { choices, example: loggers.length ? '选择本企业的数采仪' : '本企业没有其他废水数采仪' } }
+  return { mn: { choices, example: loggers.length ? '选择本企业的数采仪' : '本企业无其他废水数采仪' } }
 }
 async function onDone() { await load.reload(); emit('done') }
 </script>
 
 <template>
   <h3 class="muted gap-above">进水口监测</h3>
-  <p v-if="lines.length === 0" class="hint">没有登记进水口，按台账填报的进水衡算。</p>
+  <p v-if="lines.length === 0" class="hint">未登记进水口，按台账填报的进水衡算。</p>
   <p v-for="line in lines" :key="line.id" class="hint">
     自 {{ dayText(line.fromOn) }}
     起{{ line.mn ? `为${plainText(line.name ?? '数采仪')}（${line.mn}）` : '没有进水口监测' }}{{ line.note ? `，${plainText(line.note)}` : '' }}。{{ plainText(line.setBy) }}，{{

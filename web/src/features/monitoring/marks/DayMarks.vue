@@ -11,7 +11,7 @@ const emit = defineEmits<{ change: [mark: MarkView], done: [] }>()
 <template>
   <section class="day-marks" aria-label="当天的标记">
     <h2 class="gap-below">当天的标记</h2>
-    <p v-if="!marks.length" class="hint">这一天暂无标记；没有标记的时段视为正常运行、数据有效。</p>
+    <p v-if="!marks.length" class="hint">当日暂无标记；无标记的时段视为正常运行、数据有效。</p>
     <table v-else class="ruled">
       <thead>
         <tr>

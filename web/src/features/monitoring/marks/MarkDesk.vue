@@ -147,7 +147,7 @@ async function onDone() {
         <el-radio-button value="hour">小时</el-radio-button>
       </el-radio-group>
     </header>
-    <p v-if="!outlet" class="quiet">选择一个排放口，在当天的曲线上拖出一段时间作标记。</p>
+    <p v-if="!outlet" class="quiet">请选择排放口，在当日曲线上拖选时段进行标记。</p>
     <LoadState v-else :load="desk">
       <template #default="{ data }">
         <template v-if="data">
@@ -161,10 +161,10 @@ async function onDone() {
                 <el-check-tag v-for="one in factors" :key="one.code" :checked="shownFactor === one.code"
                   @change="shownFactor = one.code">{{ one.name }}</el-check-tag>
               </div>
-              <p v-if="series.data.value && factors.length === 0" class="quiet">这一天还没有{{ kind === 'minute' ? '分钟' : '小时' }}数据；可直接在右侧填写起止时间。</p>
+              <p v-if="series.data.value && factors.length === 0" class="quiet">当日暂无{{ kind === 'minute' ? '分钟' : '小时' }}数据；可直接在右侧填写起止时间。</p>
               <article v-for="(one, at) in charts" :key="one.code" class="chart outlined">
                 <h2>
-                  {{ one.name }} <span class="quiet">{{ unitText(one.unit) }}</span><span v-if="at === 0 && data.mayMark" class="quiet tip">在曲线上按住左键拖出时段</span>
+                  {{ one.name }} <span class="quiet">{{ unitText(one.unit) }}</span><span v-if="at === 0 && data.mayMark" class="quiet tip">在曲线上按住左键拖选时段</span>
                 </h2>
                 <SeriesChart :series="lineOf(one)" :limits="limitsOf(one)" :bands="bandsOf(one)" :height="at === 0 ? 250 : 150"
                   :selectable="data.mayMark" :range="wholeDay" @select="selectStretch" />
@@ -172,7 +172,7 @@ async function onDone() {
             </div>
             <MarkForm v-if="data.mayMark" :key="sentCount" :desk="data" :stretch="stretch" :changing="editedMark" @done="onDone" @clear="clearSelection" />
           </div>
-          <RouterLink v-if="unsignedCount.data.value" to="/submissions">{{ unsignedCount.data.value }} 件填报等企业负责人签署；其中的标记签署后才列在下面 ›</RouterLink>
+          <RouterLink v-if="unsignedCount.data.value" to="/submissions">{{ unsignedCount.data.value }} 件填报待企业负责人签署；其中的标记签署后在下方列出 ›</RouterLink>
           <DayMarks :marks="data.marks" @change="editMark" @done="onDone" />
         </template>
       </template>

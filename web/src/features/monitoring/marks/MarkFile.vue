@@ -29,8 +29,8 @@ const mark = computed(() => load.data.value?.mark)
 const acts = computed(() => actionButtons(mark.value?.next, { refuse: { danger: true } }))
 const dialogTexts = {
   accept: { title: '采纳标记', verb: '采纳', next: '标记生效，所涉小时和当日重新判定，原判定保留备查。', hint: '例如：校准记录与时段一致。' },
-  refuse: { title: '不予采纳', verb: '不予采纳', next: '标记不生效或者失效，所涉小时和当日照常判定；企业在退回箱看到理由。', hint: '例如：标记期间烟气流量和炉温表明设施在运行。' },
-  withdraw: { title: '撤回标记', verb: '撤回', next: '撤回后所涉时段照常判定，办理记录保留。', hint: '例如：标错了焚烧炉。' },
+  refuse: { title: '不予采纳', verb: '不予采纳', next: '标记不生效或失效，所涉小时和当日照常判定；企业在退回箱查看理由。', hint: '例如：标记期间烟气流量和炉温表明设施在运行。' },
+  withdraw: { title: '撤回标记', verb: '撤回', next: '撤回后所涉时段照常判定，办理记录保留。', hint: '例如：焚烧炉选择有误。' },
 }
 const dialogText = computed(() => currentAct.value && dialogTexts[currentAct.value])
 
@@ -70,7 +70,7 @@ function runAction(key: string) {
           <OutletVideo :outlet="data.mark.outletId" :from="data.mark.fromAt" :until="data.mark.toAt" />
         </template>
         <template #section-doubts>
-          <p v-if="!data.mark.doubts.length" class="hint">与前后工况和监测数据核对，没有发现疑点。</p>
+          <p v-if="!data.mark.doubts.length" class="hint">与前后工况和监测数据核对，未发现疑点。</p>
           <ul v-else class="rows">
             <li v-for="doubt in one.doubts" :key="doubt.code + doubt.say">
               <StateTag :word="doubt.code" :tone="doubt.doubtful ? 'bad' : 'plain'" /> {{ doubt.say }}
@@ -79,7 +79,7 @@ function runAction(key: string) {
           </ul>
         </template>
         <template #section-files>
-          <p v-if="!data.files.length" class="hint">没有上传证明材料。</p>
+          <p v-if="!data.files.length" class="hint">未上传证明材料。</p>
           <ul v-else class="rows">
             <li v-for="file in data.files" :key="file.id">
               <a :href="`/api/files/${file.id}`" target="_blank">{{ plainText(file.name) }}</a> <span class="hint">{{ sizeText(file.size) }}</span>

@@ -54,9 +54,9 @@ function nameOf(code: string) { return props.desk.factors.find(one => one.code =
 
 const check = (now: ReturnType<typeof blank>) => ({
   kind: now.kind ? undefined : ['请选择标记种类'],
-  from: now.from && now.to ? undefined : ['请在曲线上拖出时段，或者填写起止时间'],
+  from: now.from && now.to ? undefined : ['请在曲线上拖选时段，或填写起止时间'],
   to: now.from && now.to && now.from >= now.to ? ['结束时间须晚于开始时间'] : undefined,
-  reason: now.reason.trim() ? undefined : ['请写明原因'],
+  reason: now.reason.trim() ? undefined : ['请填写原因'],
 })
 
 async function save() {
@@ -91,7 +91,7 @@ async function save() {
       <FormField v-slot="{ id }" field="to" label="结束" required :hint="minutes > 0 ? `共 ${lengthText(minutes)}` : ''">
         <el-date-picker :id="id" v-model="model.to" type="datetime" format="YYYY-MM-DD HH:mm" value-format="YYYY-MM-DD HH:mm:ss" placeholder="结束" />
       </FormField>
-      <FormField v-if="chosenKind?.level === 'device'" v-slot="{ id }" field="factors" label="因子" hint="不选为全部因子。">
+      <FormField v-if="chosenKind?.level === 'device'" v-slot="{ id }" field="factors" label="因子" hint="默认为全部因子。">
         <el-select :id="id" v-model="model.factors" multiple collapse-tags placeholder="全部因子"
           :options="desk.factors" :props="{ value: 'code', label: 'name' }" />
       </FormField>

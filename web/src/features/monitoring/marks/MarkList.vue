@@ -20,7 +20,7 @@ const kinds = computed(() => new Map((words.data.value ?? []).flatMap(one => one
       hours: { label: '时长', kind: 'text', text: row => lengthText(Math.round(Number(row.hours) * 60)) },
       late: { label: '时限' },
     }"
-    :empty="{ title: '暂无标记', detail: '企业在标记台或者用自己的系统标记工况和设备状态；按时且与数据相符的即时生效，逾期或者与数据不符的在这里审核。' }">
+    :empty="{ title: '暂无标记', detail: '企业通过“标记填报”或自有系统标记工况和设备状态；按时且与数据相符的标记即时生效，逾期或与数据不符的标记在此审核。' }">
     <template #more="{ filter }">
       <el-select v-model="filter.industry" clearable placeholder="全部行业" aria-label="行业">
         <el-option v-for="one in words.data.value ?? []" :key="one.code + one.name" :value="one.code" :label="one.name" />

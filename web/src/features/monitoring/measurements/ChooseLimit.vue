@@ -24,18 +24,18 @@ const asksFigure = (filled: FormValues) => asksStandard(filled) && filled.standa
 // The choice of a standard is its place in the list, because one standard is offered with several categories.
 const overrides = computed<FieldOverrides>(() => ({
   outletId: outlets.value.length === 0 ? null : {
-    kind: 'radio', required: true, label: '在哪个排放口采样',
+    kind: 'radio', required: true, label: '采样排放口',
     choices: {
-      ...Object.fromEntries(outlets.value.map(({ id, name, limit }) => [id, plainText(`${name}：${limit ? `限值 ${limit}` : '没有登记这个项目的限值'}`)])),
-      [newOutlet]: `都不是，把“${plainText(props.measurement.point)}”登记为排放口`,
+      ...Object.fromEntries(outlets.value.map(({ id, name, limit }) => [id, plainText(`${name}：${limit ? `限值 ${limit}` : '未登记该项目的限值'}`)])),
+      [newOutlet]: `均不是，将“${plainText(props.measurement.point)}”登记为排放口`,
     },
   },
   standardNo: {
     required: true, when: asksStandard,
-    hint: isNoise ? '没有所需的标准（如GB 12523-2025）时，请先在“本地规则”中导入一次。' : '对照排污许可证或者环评批复选择。本行业的标准排在前面。',
+    hint: isNoise ? '没有所需的标准（如GB 12523-2025）时，请先在“本地规则”中导入一次。' : '对照排污许可证或环评批复选择。本行业的标准排在前面。',
     choices: {
       ...Object.fromEntries(standards.value.map((each, at) => [at, `${each.standardNo} ${each.title} ${each.category}：${each.limit}`])),
-      ...isNoise ? {} : { [ownLimit]: '都不是，填写限值和依据' },
+      ...isNoise ? {} : { [ownLimit]: '均不是，填写限值和依据' },
     },
   },
   category: null,
@@ -45,10 +45,10 @@ const overrides = computed<FieldOverrides>(() => ({
 }))
 
 const next = computed(() => (isNoise || !props.measurement.enterpriseId
-  ? '用于这次在这个点位的结果。'
+  ? '用于本次在该点位的结果。'
   : props.measurement.outletId && props.measurement.verdict.limit
     ? `将取代该排放口登记的“${plainText(props.measurement.verdict.limit.source)}”，相关结果全部重新判定。`
-    : `保存到排放口，自${paperDate(load.data.value?.from ?? props.measurement.sampledAt)}起适用，以后不再询问。`))
+    : `保存到排放口，自${paperDate(load.data.value?.from ?? props.measurement.sampledAt)}起适用，此后不再提示。`))
 
 function buildBody(entered: FormValues) {
   const standard = entered.standardNo === ownLimit ? undefined : standards.value[Number(entered.standardNo)]

@@ -35,7 +35,7 @@ const change = (changed: Partial<Conditions>) => { noise.value = { precipitation
       是频发噪声
     </el-checkbox>
     <el-checkbox :model-value="noise?.precipitation ?? false" @update:model-value="change({ precipitation: Boolean($event) })">
-      测量时有雨雪或者雷电
+      测量时有雨雪或雷电
     </el-checkbox>
   </div>
 </template>

@@ -45,7 +45,7 @@ function describeLimit(row: Row) {
   const offer = offerOf(row)
   if (!offer) return ''
   if (offer.limit) return `限值 ${offer.limit} ${unitText(offer.unit)}（${plainText(offer.source ?? '')}）${offer.converts ? '，按折算浓度判定' : ''}`
-  return offer.unit === null ? '因子表里没有这个项目，请核对名称；确是表外项目的，请填写单位。' : '没有登记限值，登记结果后可以选择执行标准。'
+  return offer.unit === null ? '因子表中无该项目，请核对名称；如确为表外项目，请填写单位。' : '未登记限值，登记结果后可选择执行标准。'
 }
 </script>
 
@@ -65,7 +65,7 @@ function describeLimit(row: Row) {
             @update:model-value="changeRow(at, { value: $event })" />
           <el-input :model-value="row.unit ?? offerOf(row)?.unit ?? ''" :placeholder="offerOf(row)?.unit === '' ? '无量纲' : offerOf(row)?.unit ?? '单位'"
             :aria-label="`${row.factor}的单位`" @update:model-value="changeRow(at, { unit: $event })" />
-          <button type="button" class="as-link" :aria-label="`删去${row.factor}这一行`" @click="rows = rows.filter((_, index) => index !== at)">删去</button>
+          <button type="button" class="as-link" :aria-label="`删除${row.factor}所在行`" @click="rows = rows.filter((_, index) => index !== at)">删去</button>
         </div>
         <div v-if="showsConverted" class="cells more">
           <el-input :model-value="row.converted ?? ''" placeholder="折算浓度" :aria-label="`${row.factor}的折算浓度`"
@@ -83,7 +83,7 @@ function describeLimit(row: Row) {
       </div>
       <p class="in-row-wide">
         <button type="button" class="as-link" @click="rows = [...rows, { factor: '', value: '' }]">添加项目</button>
-        <button v-if="!showsMore" type="button" class="as-link" @click="showsMore = true">填写折算浓度、报告所列限值或者分析方法</button>
+        <button v-if="!showsMore" type="button" class="as-link" @click="showsMore = true">填写折算浓度、报告所列限值或分析方法</button>
       </p>
     </template>
   </div>

@@ -27,7 +27,7 @@ describe('the rows of a result', () => {
   it('begin with the factors of the sample, and ask only for their values', async () => {
     const { page, rows } = await mountRows([])
     expect(page.text()).toContain('限值 1.0 mg/L（GB 21900-2008 表2）')
-    expect(page.text()).toContain('因子表里没有这个项目')
+    expect(page.text()).toContain('因子表中无该项目')
     expect(page.get<HTMLInputElement>('[aria-label="铬的单位"]').element.value).toBe('mg/L')
     await page.get('[aria-label="铬的结果"]').setValue('3.40')
     expect(rows.value).toEqual([{ factor: '铬', value: '3.40' }, { factor: '某物', value: '' }])

@@ -77,14 +77,14 @@ async function confirmReceipt() {
           <div>
             <el-button v-if="data.order.awaitsReceipt && session.may('answerOrders')" type="primary" @click="confirmReceipt">签收</el-button>
             <RequestButton v-if="data.order.own && data.order.phase !== 'over'" :path="`/api/control-orders/${id}/lift`" word="提前解除" title="提前解除指令"
-              verb="解除" permission="checkOrders" secondary next="从现在起不再核查，此前的核查结果保留。" :extra-body="{ version: data.order.version }"
+              verb="解除" permission="checkOrders" secondary next="此后不再核查，此前的核查结果保留。" :extra-body="{ version: data.order.version }"
               @done="load.reload()" />
             <el-button @click="perform(() => download(`/api/control-orders/${id}/export`))">导出逐日核查</el-button>
           </div>
         </header>
         <section class="card">
           <h2 class="gap-below">企业执行情况</h2>
-          <el-table :data="data.targets" size="small" highlight-current-row empty-text="没有企业" @row-click="row => { chosenId = row.enterpriseId }">
+          <el-table :data="data.targets" size="small" highlight-current-row empty-text="暂无企业" @row-click="row => { chosenId = row.enterpriseId }">
             <TableColumn v-slot="{ row }" :of="data.targets" label="企业" min-width="240">
               <button type="button" class="as-link" @click="chosenId = row.enterpriseId">{{ plainText(row.enterpriseName) }}</button>
             </TableColumn>
@@ -106,7 +106,7 @@ async function confirmReceipt() {
           <p class="hint">{{ target.baselineSay ?? '此前正常生产日不足，暂无基准' }}</p>
           <SeriesChart v-if="curve.data.value?.points.some(point => point.kw !== null && point.kw !== undefined)" :series="line" :limits="limits" :bands="bands"
             :height="300" :label="`${target.enterpriseName}生产设施功率与停限产时段`" />
-          <p v-else class="hint">这段时间没有收到生产设施的用电读数。</p>
+          <p v-else class="hint">该时段未收到生产设施的用电读数。</p>
           <ol class="says">
             <li v-for="one in target.days" :key="one.day"><b>{{ dayText(one.day) }}</b> <StateTag v-bind="results[one.result]" /> {{ one.say }}</li>
           </ol>

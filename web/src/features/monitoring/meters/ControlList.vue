@@ -31,10 +31,10 @@ const fitFields = (): FieldOverrides => ({
     :shows="['number', 'kind', 'measure', 'fromAt', 'toAt', 'targets', 'notExecuted', 'partly', 'executed']" :looks="{ kind: { text: kindText } }"
     :adds="{ after: 'number', column: { key: 'phase', label: '状态', kind: 'state', width: 92, words: phases } }"
     :by-division="false" :row-path="row => `/control-orders/${row.id}`"
-    :empty="{ title: '没有停限产指令', detail: '重污染天气应急、错峰生产、重大活动保障的停产、限产要求在这里下达，黄红牌整改的随牌下达；每天用生产设施用电量与平时的基准比较，核查是否执行。' }">
+    :empty="{ title: '暂无停限产指令', detail: '重污染天气应急、错峰生产、重大活动保障的停产、限产要求在此下达，黄红牌整改的要求随牌下达；每天用生产设施用电量与平时的基准比较，核查是否执行。' }">
     <template #actions="{ reload }">
       <RequestButton path="/api/control-orders" word="下达指令" title="下达停限产指令" verb="下达" permission="checkOrders"
-        next="企业在待办中签收；每天零点半后核查前一日是否执行，未执行的转为线索。" :overrides="fitFields"
+        next="企业在待办中签收；每天零点半后核查前一日是否执行，未执行时转为线索。" :overrides="fitFields"
         :initial="() => ({ kind: 'heavyPollution', level: 'orange', measure: 'stop', limitShare: 0.5 })" @open="areas.reload" @done="reload">
         <template #enterpriseIds="{ id, values }">
           <el-select :id="id" v-model="values.enterpriseIds as string[]" multiple filterable remote :remote-method="findFirms" placeholder="输入名称查找企业">

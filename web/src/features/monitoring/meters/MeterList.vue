@@ -24,12 +24,12 @@ function openForm(row?: MeterRow) { [editedMeter.value, open.value] = [row, true
 <template>
   <ListPage ref="list" name="meters" path="/api/meters" search-for="企业、设备、MN" :row-path="row => `/meters/plants/${row.enterpriseId}`"
     :shows="['enterpriseName', 'name', 'kind', 'meterState', 'kw', 'ratedKw', 'at', 'code']" :looks="{ kw: { text: row => kwText(row.kw) } }"
-    :empty="{ title: '暂无用电监控点', detail: '先登记企业的用电数采仪，再把每台生产、治理设施的设施编码登记成监控点，并设置联动关系。' }">
+    :empty="{ title: '暂无用电监控点', detail: '先登记企业的用电数采仪，再将每台生产、治理设施的设施编码登记为监控点，并设置联动关系。' }">
     <template #actions><el-button v-if="session.may('editSources')" type="primary" @click="openForm()">登记监控点</el-button></template>
     <template #above>
       <p v-for="one in ongoingViolations.data.value?.items" :key="one.id" class="going-on inset" role="status">
-        <b class="fault">现在有 {{ ongoingViolations.data.value?.total }} 处治污设施未同步运行。</b>
-        最近的是{{ plainText(one.enterpriseName) }}，已持续 {{ one.minutes }} 分钟。
+        <b class="fault">当前有 {{ ongoingViolations.data.value?.total }} 处治污设施未同步运行。</b>
+        最近一处为{{ plainText(one.enterpriseName) }}，已持续 {{ one.minutes }} 分钟。
         <RouterLink to="/meters/violations?state=goingOn">查看全部</RouterLink>
       </p>
     </template>

@@ -52,7 +52,7 @@ const offerMeters = (kind: MeterRow['kind']) => ({ choices: choicesFrom(load.dat
           <div class="tools">
             <el-date-picker v-model="day" type="date" value-format="YYYY-MM-DD" placeholder="最近24小时" aria-label="选择日期" />
             <RequestButton path="/api/meters/linkages" word="设置联动关系" verb="保存" permission="editSources" secondary
-              next="生产设施运行而治理设施没有同步运行达到规则的分钟数，即列为问题并转线索。" :initial="() => ({ relation: 'all', leadMinutes: 0, lagMinutes: 0 })"
+              next="生产设施运行而治理设施未同步运行达到规则的分钟数，即列为问题并转线索。" :initial="() => ({ relation: 'all', leadMinutes: 0, lagMinutes: 0 })"
               :overrides="{ production: offerMeters('production'), treatment: offerMeters('treatment') }" :extra-body="{ enterpriseId: enterprise }"
               @done="load.reload()" />
           </div>
@@ -64,16 +64,16 @@ const offerMeters = (kind: MeterRow['kind']) => ({ choices: choicesFrom(load.dat
               <b>{{ one.meter.name }}</b> <StateTag v-bind="meterStates[one.meter.meterState]" />
               <p>{{ kwText(one.meter.kw) }} <span class="hint">/ 额定 {{ one.meter.ratedKw }} 千瓦</span></p>
               <p v-if="one.covered > 0" class="hint">本时段 {{ one.kwh.toFixed(0) }} 千瓦时，数据覆盖 {{ (one.covered * 100).toFixed(0) }}%</p>
-              <p v-else class="hint">本时段没有用电数据</p>
+              <p v-else class="hint">本时段无用电数据</p>
             </div>
           </div>
           <SeriesChart v-if="group.meters.some(one => one.points.length)" :series="seriesOf(group.kind)" :bands="bands" :height="220"
             :label="`${meterKinds[group.kind].word}功率曲线，治理设施未运行的时段已标出`" />
-          <p v-else class="hint">这段时间没有收到读数。</p>
+          <p v-else class="hint">该时段未收到读数。</p>
         </section>
         <section class="card">
           <h2>未同步运行</h2>
-          <p v-if="!data.violations.length" class="hint">这段时间没有发现治理设施未同步运行。</p>
+          <p v-if="!data.violations.length" class="hint">该时段未发现治理设施未同步运行。</p>
           <ul v-else class="plain">
             <li v-for="one in data.violations" :key="one.id">
               <StateTag v-bind="faults[one.fault]" /> {{ one.say }}
@@ -83,7 +83,7 @@ const offerMeters = (kind: MeterRow['kind']) => ({ choices: choicesFrom(load.dat
         </section>
         <section class="card">
           <h2>联动关系</h2>
-          <p v-if="!data.linkages.length" class="hint">尚未设置联动关系，不能判断治理设施是否同步运行。</p>
+          <p v-if="!data.linkages.length" class="hint">尚未设置联动关系，无法判断治理设施是否同步运行。</p>
           <ul v-else class="plain">
             <li v-for="one in data.linkages" :key="one.id">
               <b>{{ one.name }}</b>：{{ one.production.map(nameOf).join('、') }} 运行时，{{ one.treatment.map(nameOf).join('、') }}

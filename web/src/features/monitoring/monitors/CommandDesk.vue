@@ -44,7 +44,7 @@ const placeholderOf = (input: Input) =>
       : input.low !== null && input.high !== null
         ? `${input.low} 至 ${input.high}`
         : input.optional
-          ? '可不填'
+          ? '选填'
           : ''
 const faultOf = (input: Input) => (faults.value[nameOf(input)] ?? faults.value[input.name] ?? []).join('；')
 
@@ -72,7 +72,7 @@ async function sendCommand() {
 <template>
   <section class="desk">
     <h2 class="gap-below">下发命令</h2>
-    <p v-if="!connected" class="quiet muted gap-below">该数采仪当前没有连接，命令无法送达；上线后即可发送。</p>
+    <p v-if="!connected" class="quiet muted gap-below">该数采仪当前未连接，命令无法送达；上线后即可发送。</p>
     <div class="row">
       <el-select v-model="chosenCommand" filterable placeholder="选择命令" aria-label="选择命令" class="choose">
         <el-option-group v-for="[group, all] in groups" :key="group" :label="group">
@@ -91,7 +91,7 @@ async function sendCommand() {
       </template>
       <el-button type="primary" :disabled="!form || !connected" :loading="isSending" @click="sendCommand">发送</el-button>
     </div>
-    <p v-if="chosenCommand === 1014" class="quiet muted gap-below">只在必须指定密钥时使用：填 16 位字母或数字，加密下发，数采仪确认后自动登记。平时请用上方的“更换密钥”。</p>
+    <p v-if="chosenCommand === 1014" class="quiet muted gap-below">仅在必须指定密钥时使用：填写 16 位字母或数字，加密下发，数采仪确认后自动登记。平时请使用上方的“更换密钥”。</p>
     <ConversationView v-if="conversationLoad.data.value" :row="conversationLoad.data.value" />
   </section>
 </template>

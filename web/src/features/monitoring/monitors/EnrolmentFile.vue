@@ -17,14 +17,14 @@ const id = String(useRoute().params.id)
     ]">
     <template #default="{ thing }">
       <ol v-if="thing.state === 'waiting'" class="steps">
-        <li>向企业或者运维单位核对数采仪编号和访问密码。申请里的内容是设备自报的。</li>
+        <li>向企业或运维单位核对数采仪编号和访问密码。申请中的内容由设备自行上报。</li>
         <li>
           新装的设备，先<RouterLink :to="{ path: '/monitors/new', query: { mn: thing.proposedMn, st: thing.systemType, enrolment: id } }">登记数采仪</RouterLink>；
-          替换旧设备的不用登记，下一步填原来的 MN。
+          替换旧设备时无需登记，下一步填写原 MN。
         </li>
-        <li>点“同意并下发 MN”。</li>
+        <li>点击“同意并下发 MN”。</li>
       </ol>
-      <p v-else-if="thing.state === 'assigned'" class="hint">数采仪连着平台时立即下发，否则等它再次申请。MN 有误或者要重发，请再点一次“同意并下发 MN”。</p>
+      <p v-else-if="thing.state === 'assigned'" class="hint">数采仪已连接平台时立即下发，否则待其再次申请。如 MN 有误或需重发，请再次点击“同意并下发 MN”。</p>
     </template>
   </WorkflowPage>
 </template>

@@ -25,9 +25,9 @@ const plainOf = (rows: readonly { mn: string }[]) => ({ ids: [], plainOf: rows.m
 
 <template>
   <ListPage name="logger-keys" path="/api/logger-keys" search-for="数采仪、企业、MN" :row-path="row => `/links/${row.id}`"
-    :empty="{ title: '暂无加密传输的数采仪', detail: '第一把密钥在现场设置，并填入数采仪档案；确认密钥仅本平台使用后，由平台到期更换。' }">
+    :empty="{ title: '暂无加密传输的数采仪', detail: '首个密钥在现场设置，并填入数采仪档案；确认密钥仅本平台使用后，由平台到期更换。' }">
     <template #above>
-      <el-alert v-if="skippedLoggers.length" type="warning" :title="`有 ${skippedLoggers.length} 台没有办理`" @close="skippedLoggers = []">
+      <el-alert v-if="skippedLoggers.length" type="warning" :title="`有 ${skippedLoggers.length} 台未办理`" @close="skippedLoggers = []">
         <ul class="refused"><li v-for="one in skippedLoggers" :key="one.id">{{ plainText(one.name) }}：{{ one.why }}</li></ul>
       </el-alert>
     </template>

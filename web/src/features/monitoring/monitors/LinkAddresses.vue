@@ -15,7 +15,7 @@ const session = useSession()
 
 async function reviewAddress(address: string, withdraw: boolean) {
   const title = withdraw ? `撤销地址 ${address}` : `核实地址 ${address}`
-  const text = withdraw ? '撤销后，来自该地址的报文照常应答和入库，并标注“来源未核实”。请填写原因。' : '核实后，来自该地址的报文不再标注“来源未核实”。请写明如何核实。'
+  const text = withdraw ? '撤销后，来自该地址的报文照常应答和入库，并标注“来源未核实”。请填写原因。' : '核实后，来自该地址的报文不再标注“来源未核实”。请填写核实方式。'
   const enteredNote = await ElMessageBox.prompt(text, title, {
     confirmButtonText: withdraw ? '撤销' : '核实', cancelButtonText: '取消', inputPattern: /\S/, inputErrorMessage: '请填写说明',
   }).then(
@@ -38,14 +38,14 @@ async function reviewAddress(address: string, withdraw: boolean) {
       <TableColumn v-slot="{ row }" :of="peers" label="状态" width="120">
         <StateTag v-bind="row.known ? { word: row.confirmedBy ? '已核实' : '专线', tone: 'good' } : { word: '来源未核实', tone: 'near' }" />
       </TableColumn>
-      <TableColumn v-slot="{ row }" :of="peers" label="最近报文" width="170">{{ row.lastAt ? shortText(row.lastAt) : '近期没有' }}</TableColumn>
+      <TableColumn v-slot="{ row }" :of="peers" label="最近报文" width="170">{{ row.lastAt ? shortText(row.lastAt) : '近期无' }}</TableColumn>
       <TableColumn v-slot="{ row }" :of="peers" label="核实" min-width="240">
         {{
           row.confirmedBy
             ? `${row.confirmedBy}，${shortText(row.confirmedAt ?? '')}：${plainText(row.note)}`
             : row.known
               ? '在设置的专线网段内，无需核实'
-              : '第一次见到的地址：请联系运维单位核对是否为该数采仪'
+              : '首次出现的地址：请联系运维单位核对是否为该数采仪'
         }}
       </TableColumn>
       <TableColumn v-if="session.may('manageMonitors')" v-slot="{ row }" :of="peers" label="操作" width="90">

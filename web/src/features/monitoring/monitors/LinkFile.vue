@@ -68,7 +68,7 @@ const issues = computed(() => [
       </dl>
       <section>
         <h2 class="gap-below">问题与发现</h2>
-        <p v-if="issues.length === 0" class="quiet muted">{{ data.link.warnings.length ? '除上方的提示外，' : '' }}没有发现问题。</p>
+        <p v-if="issues.length === 0" class="quiet muted">{{ data.link.warnings.length ? '除上方的提示外，' : '' }}未发现问题。</p>
         <el-table v-else :data="issues" size="small">
           <TableColumn v-slot="{ row }" :of="issues" label="级别" width="90">
             <StateTag v-bind="row.refused ? { word: '未应答', tone: 'bad' } : { word: '已兼容处理', tone: 'near' }" />

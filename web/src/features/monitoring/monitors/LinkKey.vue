@@ -41,5 +41,5 @@ async function setSharing(shared: boolean) {
     </span>
     <span v-if="refusal" class="fault" role="alert">{{ refusal }}</span>
   </div>
-  <span v-else-if="load.data.value">没有登记密钥，明文传输</span>
+  <span v-else-if="load.data.value">未登记密钥，明文传输</span>
 </template>

@@ -42,11 +42,11 @@ const columns: Column<LinkRow>[] = [
       { key: 'silent', word: '离线' },
       { key: 'never', word: '从未上报' }
     ]"
-    :row-path="row => `/links/${row.id}`" :empty="{ title: '尚未登记数采仪', detail: '在“一源一档”里为企业登记数采仪后，这里显示它的链路。未登记就来上报的数采仪在隔离区。', from: '/sources' }">
+    :row-path="row => `/links/${row.id}`" :empty="{ title: '尚未登记数采仪', detail: '在“一源一档”中为企业登记数采仪后，在此显示其链路。未经登记即上报的数采仪在隔离区。', from: '/sources' }">
     <template #actions><RouterLink to="/links/silences">断线记录 ›</RouterLink></template>
     <template #above>
       <p v-if="outage" class="gateway bad" role="status">
-        平台中断：自 {{ shortText(outage.since) }} 起收不到任何报文，这段时间不计为企业断线。<RouterLink :to="`/outages/${outage.id}`">查看 ›</RouterLink>
+        平台中断：自 {{ shortText(outage.since) }} 起未收到任何报文，该时段不计为企业断线。<RouterLink :to="`/outages/${outage.id}`">查看 ›</RouterLink>
       </p>
       <p v-else-if="gateway.data.value" class="gateway" :class="{ bad: gateway.data.value.degraded }" role="status">
         <template v-if="gateway.data.value.degraded">网关降级：{{ gateway.data.value.fault }}</template>

@@ -39,7 +39,7 @@ async function allowSuffix(suffix: string, reload: () => Promise<void>) {
 <template>
   <ListPage name="quarantine" path="/api/quarantine" :by-division="false" search-for="MN、数采仪、报文内容" :row-title="row => row.reasonText"
     :shows="['reasonText', 'receivedAt', 'mn', 'monitorName', 'detail', 'peer', 'state']"
-    :empty="{ title: '隔离区暂无报文', detail: '校验错误、密码错误、未登记 MN 等报文不予应答，原样留在这里，处理后可以重放入库。' }">
+    :empty="{ title: '隔离区暂无报文', detail: '校验错误、密码错误、未登记 MN 等报文不予应答，原样在此保留，处理后可重放入库。' }">
     <template #filters="{ filter }">
       <el-select v-model="filter.reason" clearable placeholder="原因" aria-label="原因" class="reason">
         <el-option value="mn-unknown" label="MN 未登记" /><el-option value="pw-wrong" label="访问密码错误" /><el-option value="crc-wrong" label="校验错误" />
@@ -69,10 +69,10 @@ async function allowSuffix(suffix: string, reload: () => Promise<void>) {
             <router-link :to="{ path: '/monitors/new', query: { mn: row.mn } }">登记</router-link>
           </TableColumn>
         </el-table>
-        <p v-if="unknownLoggers.data.value.some(one => one.dropped)" class="hint">未登记的设备每小时各保留 100 条报文，多出的只计数。登记后新报文全部入库。</p>
+        <p v-if="unknownLoggers.data.value.some(one => one.dropped)" class="hint">未登记的设备每小时各保留 100 条报文，超出部分仅计数。登记后新报文全部入库。</p>
       </section>
       <p v-for="one in droppedPackets.data.value" :key="one.peer" class="fault gap-below">
-        来自 {{ one.peer }} 的报文有 {{ numberText(one.packets) }} 条未保留（最近 {{ shortText(one.lastAt) }}）：认不出 MN，或该地址一天内出现的新 MN 太多。
+        来自 {{ one.peer }} 的报文有 {{ numberText(one.packets) }} 条未保留（最近 {{ shortText(one.lastAt) }}）：无法识别 MN，或该地址一天内出现的新 MN 过多。
       </p>
     </template>
     <template #drawer="{ row, reload, close }">

@@ -7,7 +7,7 @@ import ListPage from '@/ui/ListPage.vue'
 
 <template>
   <ListPage name="silences" path="/api/links/silences" search-for="数采仪、MN、企业" :initial="{ from: '', to: '' }"
-    :row-path="row => `/links/${row.id}`" :empty="{ title: '没有断线', detail: '数采仪超过时限没有上报的，记在这里。' }">
+    :row-path="row => `/links/${row.id}`" :empty="{ title: '暂无断线', detail: '数采仪超过时限未上报时，在此记录。' }">
     <template #filters="{ filter }"><DayRange v-model:from="filter.from as string" v-model:to="filter.to as string" /></template>
   </ListPage>
 </template>

@@ -13,7 +13,7 @@ export function sayReplayed(result: Schemas['ReplayResult']) {
 
 export async function reasonFor(title: string): Promise<string | undefined> {
   try {
-    const { value } = await ElMessageBox.prompt('请写明理由，将记入审计记录', title, {
+    const { value } = await ElMessageBox.prompt('请填写理由，将记入审计记录', title, {
       confirmButtonText: title, cancelButtonText: '取消', inputPattern: /\S{2,}/, inputErrorMessage: '请填写理由',
     })
     return value

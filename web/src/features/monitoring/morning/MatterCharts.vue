@@ -29,7 +29,7 @@ const bands = computed(() => periodsOf(props.matter, curves.data.value?.from ?? 
     </figcaption>
     <SeriesChart :series="one.series" :limits="one.limits" :bands="bands" :height="one.height" />
   </figure>
-  <p v-if="!charts.length && !curves.loading.value" class="hint blank">{{ curves.problem.value?.title ?? '这段时间没有收到小时数据。' }}</p>
+  <p v-if="!charts.length && !curves.loading.value" class="hint blank">{{ curves.problem.value?.title ?? '该时段未收到小时数据。' }}</p>
 </template>
 
 <style scoped>

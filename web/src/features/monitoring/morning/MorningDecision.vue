@@ -11,7 +11,7 @@ const props = defineProps<{ decision: Decision, matters: readonly Matter[], list
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [refused: string[]] }>()
 const USUAL_DAYS = 30
-const doneWords = { ask: '问题已发给企业', clue: '已转为线索', normal: '已定为正常', reopen: '已撤回，重新列入核实' }
+const doneWords = { ask: '问题已发送给企业', clue: '已转为线索', normal: '已定为正常', reopen: '已撤回，重新列入核实' }
 const singleMatter = computed(() => (props.matters.length === 1 ? props.matters[0] : undefined))
 const lastDayOf = (day?: string) => (day && day >= today() ? day : today(USUAL_DAYS))
 const initialValues = computed(() => ({

@@ -51,8 +51,8 @@ function pickNextOpen() {
 const heading = computed(() => {
   const [all, left] = [lines.value.length, lines.value.filter(one => one.open).length]
   if (!isToday.value) return '今日核实'
-  if (all === 0) return '今天没有要核实的数据异常'
-  return left === 0 ? `今天的 ${all} 件已经办完` : `今天核实这 ${all} 件${left < all ? `，还剩 ${left} 件` : ''}`
+  if (all === 0) return '今日暂无待核实的数据异常'
+  return left === 0 ? `今日 ${all} 件已办结` : `今日待核实 ${all} 件${left < all ? `，剩余 ${left} 件` : ''}`
 })
 const troubleText = computed(() => (['contradicted', 'unanswered'] as const)
   .map(stage => [rows.value.filter(one => one.stage === stage).length, words.MorningStage[stage].word] as const)
@@ -95,9 +95,9 @@ async function onDecided(refused: string[]) {
               </el-button>
             </template>
             <template v-else-if="isToday">
-              <h2>排放口 {{ rows.length }} 件</h2><span class="hint">同一原因只算一件</span>
+              <h2>排放口 {{ rows.length }} 件</h2><span class="hint">同一原因计为一件</span>
               <el-button v-if="unaskedRows.length" plain type="primary"
-                @click="openDecision('ask', unaskedRows)">问询企业（未问的 {{ unaskedRows.length }} 件）</el-button>
+                @click="openDecision('ask', unaskedRows)">向企业核实（未发送的 {{ unaskedRows.length }} 件）</el-button>
             </template>
             <template v-else>
               <h2>{{ words.MorningPart[data.part].word }} {{ data.found }} 件</h2>
@@ -117,7 +117,7 @@ async function onDecided(refused: string[]) {
                 <span class="stands"><StateTag v-bind="words.MorningStage[one.stage]" /><small>{{ noteOf(one, now) }}</small></span>
               </button>
             </li>
-            <li v-if="data.found > rows.length" class="head hint">只列出最急的 {{ rows.length }} 件，其余的请查找。</li>
+            <li v-if="data.found > rows.length" class="head hint">仅列出最紧急的 {{ rows.length }} 件，其余请通过查找获取。</li>
             <template v-for="source in sources" :key="source.name">
               <li class="head">
                 <h2>{{ source.name }} {{ source.problem ? '' : `${source.items.length} 件` }}</h2><span class="hint">{{ source.problem?.title }}</span>
@@ -142,7 +142,7 @@ async function onDecided(refused: string[]) {
         <div v-else-if="chosenLine?.source" class="list">
           <component :is="chosenLine.source.detail" :id="chosenLine.key" :key="chosenLine.key" @done="chosenLine?.source?.reload().then(pickNextOpen)" />
         </div>
-        <EmptyState v-else class="list" kind="empty" title="本栏暂无内容" detail="数据核查发现异常后，按排放口和原因归并，列在左边。" />
+        <EmptyState v-else class="list" kind="empty" title="本栏暂无内容" detail="数据核查发现异常后，按排放口和原因归并，列在左侧。" />
       </div>
       <MorningDecision v-if="pendingDecision" :key="pendingDecision.decision" v-model:open="open" v-bind="pendingDecision" :list="data" @done="onDecided" />
     </template>

@@ -22,13 +22,13 @@ const earlierNotes = computed(() => [
   ...(history.value?.questions ?? []).filter(one => one.answeredAt && one.path !== props.matter.question?.path).slice(0, 2)
     .map(one => `${dayText(one.answeredAt!)}企业称${one.cause}：${one.answer}`),
   ...(history.value?.decisions ?? []).filter(one => one.endedAt || one.lastDay < today()).slice(0, 2)
-    .map(one => `${dayText(one.at)}${one.by}定为正常（${one.endedAt ? '已撤回或者更改' : '已到期'}）：${one.reason}`),
+    .map(one => `${dayText(one.at)}${one.by}定为正常（${one.endedAt ? '已撤回或更改' : '已到期'}）：${one.reason}`),
 ])
 
 const offeredDecisions = computed(() => (session.may('reviewData') ? decisionsOf(props.matter) : []))
 function decisionLabel(decision: Decision) {
-  if (decision === 'ask' && props.matter.question) return '再次问询'
-  return decision === 'normal' && props.matter.stage === 'normal' ? '更改日期或者理由' : decisionWords[decision]
+  if (decision === 'ask' && props.matter.question) return '再次向企业核实'
+  return decision === 'normal' && props.matter.stage === 'normal' ? '更改日期或理由' : decisionWords[decision]
 }
 </script>
 
@@ -49,7 +49,7 @@ function decisionLabel(decision: Decision) {
         <p v-if="matter.normal" :class="matter.normal.worse ? 'bad' : 'hint'">
           {{ plainText(matter.normal.by) }}定为正常，至{{ dayText(matter.normal.lastDay) }}：{{ plainText(matter.normal.reason) }}。
           <template v-if="matter.normal.worse">此后{{ matter.normal.worse }}，提前恢复核实。</template>
-          <template v-else-if="matter.normal.lastDay < today()">已到期，当时认可的异常仍不计分；定错了的可以撤回结论。</template>
+          <template v-else-if="matter.normal.lastDay < today()">已到期，当时认可的异常仍不计分；如认定有误，可撤回结论。</template>
         </p>
         <MatterCharts :matter="matter" />
       </div>
@@ -67,12 +67,12 @@ function decisionLabel(decision: Decision) {
             企业答复
             <small v-if="matter.question?.answeredAt">{{ shortText(matter.question.answeredAt) }} · {{ plainText(matter.question.answeredBy ?? '') }}</small>
           </h3>
-          <p v-if="!matter.question" class="hint">{{ matter.draft ? '尚未问询。' : '疑似弄虚作假，本局不先问企业。' }}</p>
+          <p v-if="!matter.question" class="hint">{{ matter.draft ? '尚未向企业核实。' : '疑似弄虚作假，本局不事先向企业核实。' }}</p>
           <template v-else>
             <p v-if="matter.question.answer" class="said">{{ plainText(matter.question.answer) }}</p>
-            <p v-else class="hint">{{ shortText(matter.question.askedAt) }} 已问，应于 {{ shortText(matter.question.dueAt) }} 前答复。</p>
+            <p v-else class="hint">{{ shortText(matter.question.askedAt) }} 已向企业核实，应于 {{ shortText(matter.question.dueAt) }} 前答复。</p>
             <FileLinks v-if="matter.question.fileIds.length" :ids="matter.question.fileIds" />
-            <RouterLink :to="matter.question.path">{{ matter.question.path.startsWith('/orders') ? '打开督办单' : '打开问询' }} ›</RouterLink>
+            <RouterLink :to="matter.question.path">{{ matter.question.path.startsWith('/orders') ? '打开督办单' : '查看核实情况' }} ›</RouterLink>
           </template>
         </div>
         <div>
@@ -80,7 +80,7 @@ function decisionLabel(decision: Decision) {
           <p v-for="check in matter.checks" :key="check.claim">
             <span :class="check.holds ? 'good' : 'bad'">{{ check.holds ? '✓ 相符' : '✕ 不符' }}</span> <b>{{ check.claim }}</b>：{{ check.found }}
           </p>
-          <p v-if="!matter.checks.length" class="hint">{{ matter.question?.answeredAt ? '答复的次日结束后，才能看出是否还在出现。' : '企业答复后，在这里与数据标记和此后的数据对照。' }}</p>
+          <p v-if="!matter.checks.length" class="hint">{{ matter.question?.answeredAt ? '答复的次日结束后，方可判断异常是否持续。' : '企业答复后，在此与数据标记和此后的数据对照。' }}</p>
         </div>
       </div>
     </div>
@@ -91,9 +91,9 @@ function decisionLabel(decision: Decision) {
       </div>
     </footer>
     <footer v-else-if="matter.stage === 'clue'">
-      <RouterLink :to="`/clues?enterpriseId=${matter.enterpriseId}`">已转线索，看这家企业的线索 ›</RouterLink>
-      <p class="hint">转错了？打开线索，点右上角的“更正或撤回”，选“整件撤回”，这一件就重新列出。</p>
-      <p class="hint">监控中心可以自己撤回；已经安排检查的请找执法负责人，已经到场的不能撤回。</p>
+      <RouterLink :to="`/clues?enterpriseId=${matter.enterpriseId}`">已转线索，查看该企业的线索 ›</RouterLink>
+      <p class="hint">如转线索有误，请打开线索，点击右上角的“更正或撤回”并选择“整件撤回”，本件将重新列出。</p>
+      <p class="hint">监控中心可自行撤回；如已安排检查，请联系执法负责人；到场后无法撤回。</p>
     </footer>
   </section>
 </template>

@@ -26,13 +26,13 @@ const openItems = computed(() => todayItems.value.filter(one => !one.done))
 </script>
 
 <template>
-  <OverviewPanel title="今日核实" hint="同一排放口、同一原因只算一件" :load="load" to="/morning" :more="openItems.length ? `还剩 ${openItems.length} 件` : '打开'">
+  <OverviewPanel title="今日核实" hint="同一排放口、同一原因计为一件" :load="load" to="/morning" :more="openItems.length ? `剩余 ${openItems.length} 件` : '打开'">
     <div class="lines">
       <RouterLink v-for="one in openItems.slice(0, 6)" :key="one.id" :to="{ path: '/morning', query: { matter: one.id } }">
         <span><b>{{ plainText(one.title) }}</b><small>{{ plainText(one.place) }}</small></span>
         <StateTag v-bind="one.state" />
       </RouterLink>
-      <p v-if="!openItems.length" class="hint">{{ todayItems.length ? `今天的 ${todayItems.length} 件已经办完。` : '今天没有要核实的数据异常。' }}</p>
+      <p v-if="!openItems.length" class="hint">{{ todayItems.length ? `今日 ${todayItems.length} 件已办结。` : '今日暂无待核实的数据异常。' }}</p>
     </div>
   </OverviewPanel>
 </template>

@@ -10,12 +10,12 @@ export type Drawn = Pick<Matter, 'outletId' | 'factor' | 'hits'>
 
 export const needsDecision = (matter: Matter) => ['contradicted', 'unanswered', 'answered', 'unasked'].includes(matter.stage)
 
-export const decisionWords: Record<Decision, string> = { ask: '问询企业', clue: '转线索', normal: '属正常', reopen: '撤回结论' }
+export const decisionWords: Record<Decision, string> = { ask: '向企业核实', clue: '转线索', normal: '属正常', reopen: '撤回结论' }
 export const followsOf = (list: MorningList): Record<Decision, string> => ({
-  ask: `问题已拟好，企业应在 ${list.answerHours} 小时内答复。没有账号的企业看不到，请电话询问。`,
-  clue: '带上曲线、理由和答复，交执法人员核查，不通知企业。',
-  normal: '须写理由；到期前不再列出，幅度变大或者超标时提前恢复。',
-  reopen: '定错了的，撤回以后重新列出。',
+  ask: `问题已拟定，企业应在 ${list.answerHours} 小时内答复。无账号的企业无法查看，请电话核实。`,
+  clue: '附上曲线、理由和答复，交执法人员核查，不通知企业。',
+  normal: '须填写理由；到期前不再列出，幅度变大或超标时提前恢复。',
+  reopen: '如认定有误，撤回后重新列出。',
 })
 
 /** The decisions available for a matter, with the usual next step first. */

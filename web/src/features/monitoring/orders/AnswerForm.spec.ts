@@ -26,7 +26,7 @@ it('sends no order its answer again after another has failed', async () => {
   Object.assign(form.props('modelValue') as object, { cause: 'fault', text: '设备故障', measures: '已经修复', also: ['second', 'third'] })
   await page.find('form').trigger('submit')
   await vi.waitFor(() => expect(page.find('[role=alert]').exists()).toBe(true))
-  expect(page.text()).toContain('本单的反馈已经提交')
+  expect(page.text()).toContain('本单的反馈已提交')
   await page.find('form').trigger('submit')
   await flushPromises()
   await vi.waitFor(() => expect(answered).toEqual(['first', 'second', 'third']))

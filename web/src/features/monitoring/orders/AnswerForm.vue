@@ -41,9 +41,9 @@ async function versionToAnswer() {
 function check(now: typeof model.value) {
   return {
     cause: now.cause ? undefined : ['请选择原因'],
-    text: now.text.trim() ? undefined : ['请写明发生了什么、何时开始、何时结束'],
-    measures: now.measures.trim() ? undefined : ['请写明已采取或者将采取的措施'],
-    marks: now.marks.some(mark => !mark.kind || !mark.range) ? ['每项标记都要选种类和起止时间，不需要的请移除'] : undefined,
+    text: now.text.trim() ? undefined : ['请填写发生的情况及起止时间'],
+    measures: now.measures.trim() ? undefined : ['请填写已采取或将采取的措施'],
+    marks: now.marks.some(mark => !mark.kind || !mark.range) ? ['每项标记均须选择种类和起止时间，不需要的标记请移除'] : undefined,
   }
 }
 
@@ -92,20 +92,20 @@ async function save() {
           <p>反馈期限：<DeadlineTag :due="data.dueAt" /></p>
         </section>
         <section class="card">
-          <FormPage v-model="model" :name="`order-answer-beijing-${id}`" title="反馈督办" verb="提交反馈" next="提交后由生态环境部门核查：采纳、退回或者核实为超标。" :check="check" :save="save"
+          <FormPage v-model="model" :name="`order-answer-beijing-${id}`" title="反馈督办" verb="提交反馈" next="提交后由生态环境部门核查：采纳、退回或核实为超标。" :check="check" :save="save"
             @cancel="router.push(`/orders/${id}`)">
-            <p v-if="isAnswered && model.also.length" role="status">本单的反馈已经提交。再次提交，只发给“同时反馈”中仍在等待反馈的督办单。</p>
+            <p v-if="isAnswered && model.also.length" role="status">本单的反馈已提交。再次提交时，仅发送给“同时反馈”中仍在等待反馈的督办单。</p>
             <FormField v-slot="{ id: control }" field="cause" label="原因" required>
               <el-select :id="control" v-model="model.cause" placeholder="请选择"
                 :options="words.data.value?.causes ?? []" :props="{ value: 'code', label: 'name' }" />
             </FormField>
-            <FormField v-slot="{ id: control }" field="text" label="情况说明" required hint="发生了什么、何时开始、何时结束、影响哪些设施。">
+            <FormField v-slot="{ id: control }" field="text" label="情况说明" required hint="发生的情况、起止时间及受影响的设施。">
               <el-input :id="control" v-model="model.text" type="textarea" :rows="5" maxlength="4000" show-word-limit />
             </FormField>
             <FormField v-slot="{ id: control }" field="measures" label="措施" required>
               <el-input :id="control" v-model="model.measures" type="textarea" :rows="3" maxlength="4000" />
             </FormField>
-            <FormField field="marks" label="时段标记" hint="设备维护、校准、故障、停运等须标明起止时间；核查采纳后，相应时段重新判定。没有可不填。">
+            <FormField field="marks" label="时段标记" hint="设备维护、校准、故障、停运等须标明起止时间；核查采纳后，相应时段重新判定。如无可不填。">
               <div v-for="(mark, at) in model.marks" :key="at" class="mark">
                 <el-select v-model="mark.kind" placeholder="种类" :aria-label="`第${at + 1}项标记的种类`"
                   :options="words.data.value?.marks ?? []" :props="{ value: 'code', label: 'name' }" />
@@ -119,7 +119,7 @@ async function save() {
             <FormField v-slot="{ id: control }" field="fileIds" label="附件" hint="运行记录、校准记录、维修单、照片等证明材料。">
               <FileUpload :id="control" v-model="model.files" />
             </FormField>
-            <FormField v-if="otherOrders.data.value?.length" field="also" label="同时反馈" hint="同一排放口还有这些督办单等待反馈；原因相同的可以一起提交，时段标记只用于本单。">
+            <FormField v-if="otherOrders.data.value?.length" field="also" label="同时反馈" hint="同一排放口另有以下督办单等待反馈；原因相同时可一并提交，时段标记仅用于本单。">
               <el-checkbox-group v-model="model.also" aria-label="同时反馈的督办单">
                 <div v-for="one in otherOrders.data.value" :key="one.id"><el-checkbox :value="one.id">{{ one.title }}　{{ one.number }}</el-checkbox></div>
               </el-checkbox-group>

@@ -12,7 +12,7 @@ const act = defineModel<string>({ required: true })
 
 const decisions: Record<string, { title: string, verb: string, next: string, example: string, success: string }> = {
   accept: {
-    title: '采纳企业说明', verb: '采纳并办结', next: '督办单办结；采纳的标记会使相应时段重新判定。', example: '例如：校准记录与数据时段一致，说明属实。', success: '已采纳，督办单办结',
+    title: '采纳企业说明', verb: '采纳并办结', next: '督办单办结；采纳的标记将使相应时段重新判定。', example: '例如：校准记录与数据时段一致，说明属实。', success: '已采纳，督办单办结',
   },
   sendBack: { title: '退回企业重新反馈', verb: '退回', next: '反馈期限按督办规则重新起算，企业须重新反馈。', example: '例如：未附治理设施运行记录，请补充。', success: '已退回企业' },
   uphold: {

@@ -96,7 +96,7 @@ function runAction(key: string) {
             ['超标倍数', data.ofVerdicts && (typeof data.multiple === 'number' ? figure(data.multiple) : '不适用')],
             ['限值依据', data.limitName && data.limitName + trustNote], ['近30日日均值超标', data.factor && `${data.daysExceededIn30} 天`],
             ['督办层级', `${data.levelName || '企业'}${data.urged ? `，已催办 ${data.urged} 次` : ''}`], ['下发', shortText(data.issuedAt)],
-            ['反馈期限', data.class === 'warning' ? '事前预警，不需反馈' : dueText(data.dueAt)],
+            ['反馈期限', data.class === 'warning' ? '事前预警，无需反馈' : dueText(data.dueAt)],
             ['核查期限', data.checkDueAt && `${dueText(data.checkDueAt)}${data.dueProvisional ? '（暂定）' : ''}`], ['办理结果', data.closeNote],
           ]" />
           <OutletVideo :outlet="data.outletId" :from="data.fromAt" :until="data.toAt" />
@@ -113,7 +113,7 @@ function runAction(key: string) {
         </template>
         <template #section-answers>
           <p v-for="one in unsignedAnswers.data.value" :key="one.id">
-            <RouterLink :to="`/submissions/${one.id}`">{{ plainText(one.filledBy) }}已填好，等企业负责人签署；签署后才算反馈 ›</RouterLink>
+            <RouterLink :to="`/submissions/${one.id}`">{{ plainText(one.filledBy) }}已填写，待企业负责人签署；签署后方视为反馈 ›</RouterLink>
           </p>
           <OrderAnswers :answers="data.answers" :waiting="isWaiting(data.state)" :due-at="data.dueAt" />
         </template>
@@ -125,7 +125,7 @@ function runAction(key: string) {
                 <td>{{ recipientWords[one.to] ?? '单位' }}</td>
                 <td>{{ plainText(one.name) }}</td>
                 <td v-if="one.inSystem">{{ shortText(one.at) }}</td>
-                <td v-else>未发出：{{ one.to === 'enterprise' ? '企业负责人没有账号，请电话通知' : '该单位没有人使用本系统，需要时请另行报告' }}</td>
+                <td v-else>未发出：{{ one.to === 'enterprise' ? '企业负责人无账号，请电话通知' : '该单位无人使用本系统，需要时请另行报告' }}</td>
                 <td>{{ one.receivedAt ? `${shortText(one.receivedAt)} ${one.receivedBy}` : one.inSystem ? '未签收' : '不适用' }}</td>
               </tr>
             </tbody>

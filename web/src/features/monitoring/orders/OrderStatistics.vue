@@ -49,7 +49,7 @@ const exportTable = () => perform(() => download('/api/orders/statistics/export'
     <section class="card">
       <LoadState :load="load">
         <template #default="{ data }">
-          <EmptyState v-if="data.sum.issued === 0" kind="nothing-found" title="这段时间没有下发督办单" detail="换一段时间或者区域再看。" />
+          <EmptyState v-if="data.sum.issued === 0" kind="nothing-found" title="该时段未下发督办单" detail="请更换时段或区域。" />
           <table v-else class="ruled">
             <thead>
               <tr>
@@ -67,7 +67,7 @@ const exportTable = () => perform(() => download('/api/orders/statistics/export'
             </tbody>
           </table>
           <p class="hint note gap-above">
-            数据截至 <DateTimeText :value="data.asOf" />，按下发日期统计；撤销的督办单不计。{{ rates.map(one => `${one.word} = ${one.why}`).join('；') }}。事前预警不需反馈。点数字看清单。
+            数据截至 <DateTimeText :value="data.asOf" />，按下发日期统计；撤销的督办单不计。{{ rates.map(one => `${one.word} = ${one.why}`).join('；') }}。事前预警无需反馈。点击数字查看清单。
           </p>
         </template>
       </LoadState>

@@ -23,7 +23,7 @@ const lengthWord = computed(() => props.report.lengthSaid === props.report.lengt
         " />
       <span>{{ report.commandName ?? '未知命令' }} <span class="code">{{ report.command || '' }}</span></span>
       <span>{{ editionWords[report.version ?? 'auto'] }}</span>
-      <span>{{ report.answerDue ? `需应答 ${report.answerDue}` : '不需应答' }}</span>
+      <span>{{ report.answerDue ? `需应答 ${report.answerDue}` : '无需应答' }}</span>
       <span :class="{ wrong: !isCrcRight }">校验 {{ crcWord }}</span>
       <span :class="{ wrong: report.lengthSaid !== report.lengthCounted }">长度 {{ lengthWord }}</span>
       <span v-if="report.wasEncrypted">已解密</span>

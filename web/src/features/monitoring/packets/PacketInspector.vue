@@ -42,7 +42,7 @@ void searchLoggers('')
       </el-radio-group>
     </header>
     <template v-if="inputMode === 'paste'">
-      <el-input v-model="text" type="textarea" :rows="5" placeholder="粘贴一条或多条 HJ 212 报文，从 ## 开始；只有数据段也可以" aria-label="报文" />
+      <el-input v-model="text" type="textarea" :rows="5" placeholder="粘贴一条或多条 HJ 212 报文，从 ## 开始；也可仅粘贴数据段" aria-label="报文" />
       <p class="acts gap-around">
         <el-button type="primary" :loading="busy" :disabled="!text.trim()" @click="inspect">检查</el-button>
         <el-button @click="text = sample">填入示例</el-button>
@@ -57,7 +57,7 @@ void searchLoggers('')
           :label="`${choice.enterprise} ${choice.outlet}`" />
       </el-select>
       <PacketTable v-if="monitor" :key="monitor" :monitor="monitor" />
-      <p v-else class="quiet muted">选择一台数采仪，查看它上报的每一条报文。</p>
+      <p v-else class="quiet muted">选择一台数采仪，查看其上报的全部报文。</p>
     </template>
   </section>
 </template>

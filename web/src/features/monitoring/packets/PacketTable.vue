@@ -55,10 +55,10 @@ const kinds = [
     <LoadState :load="load">
       <template #default="{ data }">
         <details v-if="damagedPackets.length" class="gap-below">
-          <summary class="broken">另有 {{ damagedPackets.length }} 条报文已经收到，但原文在磁盘上损坏，不在下表中</summary>
+          <summary class="broken">另有 {{ damagedPackets.length }} 条报文已收到，但原文在磁盘上损坏，不在下表中</summary>
           <p v-for="one in damagedPackets" :key="one.id">{{ one.qn ? fullText(one.qn) : '无报文时间' }} {{ one.commandName }}（编号 {{ one.id }}）</p>
         </details>
-        <p v-if="data.items.length + damagedPackets.length === 0" class="quiet">最近一天没有报文。</p>
+        <p v-if="data.items.length + damagedPackets.length === 0" class="quiet">最近一天无报文。</p>
         <el-table v-else :data="[...data.items, ...olderRows]" size="small" row-class-name="clickable" @row-click="openPacket">
           <TableColumn v-slot="{ row }" :of="[...data.items, ...olderRows]" label="报文时间" width="160">{{ row.qn ? fullText(row.qn) : '无' }}</TableColumn>
           <TableColumn v-slot="{ row }" :of="[...data.items, ...olderRows]" label="到达时间" width="160">{{ fullText(row.receivedAt) }}</TableColumn>
@@ -77,12 +77,12 @@ const kinds = [
           到达 {{ opened.receivedAt ? fullText(opened.receivedAt) : '' }}，来自 {{ opened.peer }}{{ opened.marks.length ? `，${opened.marks.join('、')}` : '' }}
         </p>
         <p v-if="opened.seal?.unreadable" class="broken"
-          role="alert">已于 {{ fullText(opened.seal.at) }} 存证，现在无法核对：{{ opened.seal.unreadable }}。</p>
+          role="alert">已于 {{ fullText(opened.seal.at) }} 存证，当前无法核对：{{ opened.seal.unreadable }}。</p>
         <p v-else-if="opened.seal" :class="opened.seal.intact ? 'quiet' : 'broken'" :role="opened.seal.intact ? undefined : 'alert'">
           {{ opened.seal.intact ? '已存证' : '存证校验不符：该批报文与存证日志中的根不一致，请通知审计管理员' }}：{{ fullText(opened.seal.at) }}，本批 {{ opened.seal.packets }} 条中的第
           {{ opened.seal.place }} 条，根 <span class="code">{{ opened.seal.root }}</span>
         </p>
-        <p v-else class="quiet">尚未存证：原始报文每分钟成批进入存证日志。</p>
+        <p v-else class="quiet">尚未存证：原始报文每分钟批量进入存证日志。</p>
         <PacketAnatomy v-for="(report, index) in opened.reports" :key="index" :report="report" :text="opened.text" />
       </template>
     </el-drawer>

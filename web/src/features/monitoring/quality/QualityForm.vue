@@ -29,7 +29,7 @@ function fitFields(filled: FormValues): FieldOverrides {
   }
   const kinds = rule.value?.medium === 'water' ? { calibration: '标样核查', verification: '实际水样比对' } : { calibration: '校准', verification: '校验' }
   return {
-    factor: filled.outletId ? { choices: factors.value } : { choices: {}, example: '先选择排放口' }, kind: { kind: 'radio', choices: kinds },
+    factor: filled.outletId ? { choices: factors.value } : { choices: {}, example: '请先选择排放口' }, kind: { kind: 'radio', choices: kinds },
     zeroDrift: fitFigure('zeroDrift'), spanDrift: fitFigure('spanDrift'), relativeError: fitFigure('relativeError'),
   }
 }
@@ -37,7 +37,7 @@ function fitFields(filled: FormValues): FieldOverrides {
 
 <template>
   <RequestForm v-model:open="open" :path="own ? '/api/quality-checks/own' : '/api/quality-checks'" title="登记质控记录" verb="登记"
-    :next="own ? '提交后由生态环境部门审核，采纳后生效。' : '登记后即时生效；失控的，期间数据不参与判定，排放量按失控替代。'" :initial="{ kind: 'calibration' }" :overrides="fitFields">
+    :next="own ? '提交后由生态环境部门审核，采纳后生效。' : '登记后即时生效；如判定失控，期间数据不参与判定，排放量按失控替代。'" :initial="{ kind: 'calibration' }" :overrides="fitFields">
     <template #outletId="{ id, values }">
       <OutletPicker :id="id" v-model="values.outletId as string" @chosen="outlet => loadFactors(outlet.outletId, values)" />
     </template>

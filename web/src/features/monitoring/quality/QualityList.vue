@@ -39,8 +39,8 @@ async function reloadAll() { await Promise.all([list.value?.reload(), controlLoa
   <ListPage ref="list" name="quality-checks" path="/api/quality-checks" :states="stateTabs" search-for="企业、排放口、因子、操作人员"
     :row-title="row => `${row.outletName} ${row.factorName}${row.kindWord}`" :initial="{ kind: '' }"
     :shows="['enterpriseName', 'outletName', 'factorName', 'kindWord', 'madeOn', 'result', 'nextDue', 'say', 'state', 'worker']"
-    :empty="{ title: '暂无质控记录', detail: '登记校准、校验（废水为标样核查、比对）的结果；不合格或者逾期未做的，自动形成失控时段。' }">
-    <template #above><p class="hint note inset">废气按HJ 75、废水按HJ 355和HJ 356：不合格自该时刻（废水自上次合格）起、逾期未做自到期起，至下次合格为失控时段，数据无效，排放量按失控替代。企业登记的须经审核采纳。</p></template>
+    :empty="{ title: '暂无质控记录', detail: '登记校准、校验（废水为标样核查、比对）的结果；不合格或逾期未做时，自动形成失控时段。' }">
+    <template #above><p class="hint note inset">废气按HJ 75、废水按HJ 355和HJ 356：不合格自该时刻（废水自上次合格）起、逾期未做自到期起，至下次合格为失控时段，数据无效，排放量按失控替代。企业登记的记录须经审核采纳。</p></template>
     <template #filters="{ filter }">
       <el-select v-model="filter.kind" clearable placeholder="全部类型" aria-label="类型">
         <el-option value="calibration" label="校准、标样核查" />
@@ -72,7 +72,7 @@ async function reloadAll() { await Promise.all([list.value?.reload(), controlLoa
         <h3 class="muted gap-above">该排放口的失控时段</h3>
         <LoadState :load="controlLoad">
           <template #default="{ data }">
-            <p v-if="!data || data.periods.length === 0" class="hint">按有效的质控记录，没有失控时段。</p>
+            <p v-if="!data || data.periods.length === 0" class="hint">按有效的质控记录，无失控时段。</p>
             <ul v-else>
               <li v-for="one in data.periods" :key="one.from + one.factor">
                 {{ one.factorName }}：{{ shortText(one.from) }} 至 {{ one.to ? shortText(one.to) : '今（尚未合格）' }}。{{ one.because }}
@@ -87,7 +87,7 @@ async function reloadAll() { await Promise.all([list.value?.reload(), controlLoa
   <QualityForm v-model:open="isFormOpen" :own="!session.may('manageMonitors')" @done="reloadAll" />
   <RequestForm v-model:open="isReviewOpen" :path="`/api/quality-checks/${review.id}/${review.accept ? 'accept' : 'refuse'}`"
     :title="review.accept ? '采纳质控记录' : '不予采纳质控记录'" :verb="review.accept ? '采纳' : '不予采纳'" next="失控时段随之改变，受影响的小时重新判定。"
-    :own="reasonField('理由', '核对了什么材料、依据是什么')" :extra-body="{ version: review.version }" @done="reloadAll" />
+    :own="reasonField('理由', '核对的材料及依据')" :extra-body="{ version: review.version }" @done="reloadAll" />
 </template>
 
 <style scoped>

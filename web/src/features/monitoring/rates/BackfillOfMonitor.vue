@@ -17,10 +17,10 @@ const kinds: Record<string, string> = { hour: '小时', minute: '分钟', day: '
     <h2 class="gap-below">自动补数</h2>
     <LoadState :load="load" :rows="2">
       <template #default="{ data }">
-        <p v-if="!data.items.length" class="hint">没有向它要过数据：没有缺数，或者它没有连接。</p>
+        <p v-if="!data.items.length" class="hint">未向该数采仪请求过补传：无缺数，或设备未连接。</p>
         <ul v-else class="bulleted">
           <li v-for="one in data.items" :key="one.id">
-            {{ shortText(one.askedAt) }} 要 {{ shortText(one.from) }} 至 {{ shortText(one.to) }} 的{{ kinds[one.kind] }}数据 {{ one.periods }} 组，补到 {{ one.got }}
+            {{ shortText(one.askedAt) }} 请求 {{ shortText(one.from) }} 至 {{ shortText(one.to) }} 的{{ kinds[one.kind] }}数据 {{ one.periods }} 组，补到 {{ one.got }}
             组<span class="hint">（第{{ one.turn }}次；{{ one.outcome }}）</span>
           </li>
         </ul>

@@ -34,7 +34,7 @@ const isBelow = (share: number | null | undefined, target: number) => share !== 
     </header>
     <LoadState :load="load">
       <template #default="{ data }">
-        <EmptyState v-if="data.total.units === 0" kind="empty" title="没有登记重点排污单位" detail="在企业档案的标签里写上“重点排污单位”，这里就会统计它是否联网。" />
+        <EmptyState v-if="data.total.units === 0" kind="empty" title="未登记重点排污单位" detail="在企业档案的标签中添加“重点排污单位”，即可在此统计其联网情况。" />
         <template v-else>
           <section class="figures outlined gap-below">
             <div><small>重点排污单位</small><b>{{ numberText(data.total.units) }}</b><span class="hint">家（在产）</span></div>

@@ -67,8 +67,8 @@ function openHour(day: string, hour: number) {
     </header>
     <LoadState :load="load">
       <template #default="{ data }">
-        <EmptyState v-if="!data.factors.length" kind="nothing-found" title="这个月没有需要统计的数据"
-          detail="该排放口没有绑定数采仪，或者没有登记需要统计的因子（二氧化硫、氮氧化物、颗粒物、氧含量、流量；化学需氧量、氨氮、总磷、总氮、流量）。" />
+        <EmptyState v-if="!data.factors.length" kind="nothing-found" title="该月无需要统计的数据"
+          detail="该排放口未绑定数采仪，或未登记需要统计的因子（二氧化硫、氮氧化物、颗粒物、氧含量、流量；化学需氧量、氨氮、总磷、总氮、流量）。" />
         <template v-else>
           <ul class="legend" aria-label="图例">
             <li v-for="(word, state) in dueWords" :key="state">

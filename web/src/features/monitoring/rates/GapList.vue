@@ -10,7 +10,7 @@ import RatePeriod from './RatePeriod.vue'
   <ListPage name="gaps" path="/api/transmission/gaps" search-for="企业、排放口" :initial="{ from: '', to: '' }"
     :row-path="row => `/outlets/${row.outletId}/gaps?month=${row.from.slice(0, 7)}-01`"
     :shows="['enterpriseName', 'outletName', 'from', 'to', 'hours', 'cause', 'factors', 'divisionName']"
-    :empty="{ title: '没有缺失的时段', detail: '每天日结以后，应传而没有到达的小时数据按时段列在这里。' }">
+    :empty="{ title: '暂无缺失的时段', detail: '每天日结后，应传而未到达的小时数据按时段在此列出。' }">
     <template #filters="{ filter }"><RatePeriod v-model:from="filter.from" v-model:to="filter.to" /></template>
     <template #cell-outletName="{ row }">
       <RouterLink :to="`/outlets/${row.outletId}/gaps?month=${row.from.slice(0, 7)}-01`">{{ row.outletName }}</RouterLink>

@@ -56,7 +56,7 @@ const lines = computed<ChartSeries[]>(() => {
     <h3>缺失最长的时段</h3>
     <LoadState :load="gaps" :rows="3">
       <template #default="{ data }">
-        <p v-if="!data.items.length" class="hint">没有缺失的时段。</p>
+        <p v-if="!data.items.length" class="hint">暂无缺失的时段。</p>
         <ul v-else class="gaps">
           <li v-for="gap in data.items" :key="gap.id">
             <RouterLink :to="`/outlets/${gap.outletId}/gaps?month=${gap.from.slice(0, 7)}-01`">{{ shortText(gap.from) }} 起 {{ gap.hours }} 小时</RouterLink>

@@ -36,7 +36,7 @@ const summary = computed(() => load.data.value)
       transmissionThen: { label: '即时传输率', text: row => percentThen(row.transmissionThen, row) },
       validityThen: { label: '即时有效率', text: row => percentThen(row.validityThen, row) },
     }"
-    :empty="{ title: '尚未日结', detail: '每日13时对前一日的小时数据日结；数采仪联网并上报小时数据后，次日即可看到传输率、有效率和传输有效率。' }">
+    :empty="{ title: '尚未日结', detail: '每日13时对前一日的小时数据日结；数采仪联网并上报小时数据后，次日即可查看传输率、有效率和传输有效率。' }">
     <template #filters="{ filter }">
       <el-radio-group v-model="filter.level as Level" aria-label="统计层级">
         <el-radio-button v-for="one in levels" :key="one.key" :value="one.key">{{ one.word }}</el-radio-button>
@@ -66,13 +66,13 @@ const summary = computed(() => load.data.value)
           <span class="hint">{{ summary.inTimeHour ? `次日${summary.inTimeHour}时前` : `${summary.windowDays}日内` }}到达的数据</span>
         </div>
         <p class="hint whole-row">
-          {{ dayText(summary.from) }} 至 {{ dayText(summary.to) }}；{{ summary.lastDay ? `已日结至 ${dayText(summary.lastDay)}` : '尚未日结' }}。地区的率按各排放口的合计数算出。{{
+          {{ dayText(summary.from) }} 至 {{ dayText(summary.to) }}；{{ summary.lastDay ? `已日结至 ${dayText(summary.lastDay)}` : '尚未日结' }}。地区比率按各排放口的合计数计算。{{
             summary.inTimeHour ? `补全计入数据产生后${summary.windowDays}日内的补传和更正` : '补全计入所有补传和更正' }}{{
             summary.since ? `；本系统从 ${summary.since} 起接收数据，更早的数据不分即时和补传` : ''
           }}。依据：{{ summary.rule }}，{{ summary.clause }}（{{ trustWord[summary.trust] ?? '未载入' }}）。
         </p>
         <p v-if="summary.total.excused" class="hint whole-row">
-          已剔除<RouterLink to="/outages">平台中断</RouterLink>期间缺失的 {{ numberText(summary.total.excused) }} 组。{{ summary.outageRuling }}。这是本系统的处理，上级平台的结果可能不同。
+          已剔除<RouterLink to="/outages">平台中断</RouterLink>期间缺失的 {{ numberText(summary.total.excused) }} 组。{{ summary.outageRuling }}。以上为本系统的处理方式，上级平台的结果可能不同。
         </p>
       </section>
     </template>

@@ -150,10 +150,10 @@ const copyUrl = () => copyText(location.href, '已复制此视图的网址')
     <div class="chips">
       <span v-for="(one, at) in series" :key="one.outletId" class="chip outlined" :title="`${one.enterprise} ${one.outlet}`">
         <i :style="{ background: colourOf(at) }" />{{ plainText(one.enterprise.replace(/(股份|集团)?有限(责任)?公司$/, '')) }} <small>{{ plainText(one.outlet) }}</small>
-        <button v-if="one.outletId" type="button" :aria-label="`移去${one.enterprise} ${one.outlet}`"
+        <button v-if="one.outletId" type="button" :aria-label="`移除${one.enterprise} ${one.outlet}`"
           @click="updateView({ outlets: view.outlets.filter(id => id !== one.outletId) })">×</button>
       </span>
-      <el-select :model-value="undefined" filterable remote :remote-method="searchOutlets" placeholder="＋ 加一个排放口" aria-label="加一个排放口" class="add"
+      <el-select :model-value="undefined" filterable remote :remote-method="searchOutlets" placeholder="＋ 添加排放口" aria-label="添加排放口" class="add"
         @visible-change="(open: boolean) => { if (open) searchOutlets('') }" @change="addOutlet">
         <el-option v-for="one in choices" :key="one.outletId + one.monitorId" :value="one.outletId" :label="`${one.enterprise} · ${one.outlet}`" />
       </el-select>
@@ -163,7 +163,7 @@ const copyUrl = () => copyText(location.href, '已复制此视图的网址')
     </div>
     <LoadState :load="load" :rows="14">
       <template #default="{ data }">
-        <EmptyState v-if="data.series.length === 0" class="card" kind="empty" title="选择一个排放口" detail="在上面加一个或几个排放口，放在一张图上比较；每个因子一幅，时间轴相同。" />
+        <EmptyState v-if="data.series.length === 0" class="card" kind="empty" title="选择一个排放口" detail="请在上方添加一个或多个排放口，在同一图中比较；每个因子一幅，时间轴相同。" />
         <div v-else-if="view.rows" class="card table">
           <div v-if="data.series.length > 1" class="switch tabs" role="group" aria-label="排放口">
             <button v-for="(one, at) in data.series" :key="one.outletId" type="button" :aria-pressed="tableIndex === at"
@@ -180,8 +180,8 @@ const copyUrl = () => copyText(location.href, '已复制此视图的网址')
         </div>
         <div v-else class="both">
           <div class="card plots">
-            <EmptyState v-if="plots.length === 0" kind="nothing-found" :title="view.percent ? '所选因子没有限值' : '这段时间没有数据'"
-              :detail="view.percent ? '可改看浓度，或者选择有限值的因子。' : '可换一个周期或时段，或到“联网传输”查看它是否在线。'" />
+            <EmptyState v-if="plots.length === 0" kind="nothing-found" :title="view.percent ? '所选因子无限值' : '该时段无数据'"
+              :detail="view.percent ? '可改为查看浓度，或选择有限值的因子。' : '可更换周期或时段，或到“联网传输”查看设备是否在线。'" />
             <PlotStack v-else :plots="plots" :lanes="lanes" :from="data.from" :until="data.until" :selection="view.selection"
               @select="selection => updateView({ selection })" />
             <MonthWindow v-if="view.outlets[0] && plots[0] && view.kind !== 'day'" :outlet="view.outlets[0]" :factor="plots[0].key" :name="names[0] ?? ''"

@@ -12,12 +12,12 @@ const formatValue = (value: number | null | undefined) => (value === null || val
 
 <template>
   <div class="gap-above">
-    <p v-if="points.length === 0" class="quiet muted gap-below">这段时间没有更短周期的数据，算不出计算值。</p>
+    <p v-if="points.length === 0" class="quiet muted gap-below">该时段无更短周期的数据，无法得出计算值。</p>
     <p v-else class="quiet muted gap-below">
       计算值 {{ points.length }}
-      个，其中{{ points.filter(point => point.valid).length }}个有效；与上报值不一致{{ points.filter(point => point.differs).length }}个，没有上报值{{
+      个，其中{{ points.filter(point => point.valid).length }}个有效；与上报值不一致{{ points.filter(point => point.differs).length }}个，未上报值{{
         points.filter(point => point.sent === null).length
-      }}个。计算值只作核对，判定以上报值为准。
+      }}个。计算值仅供核对，判定以上报值为准。
     </p>
     <table v-if="shownPoints.length" class="ruled unbroken">
       <thead>
@@ -41,9 +41,9 @@ const formatValue = (value: number | null | undefined) => (value === null || val
             {{
               [
                 point.differs ? '与上报值不一致' : '',
-                point.sent === null ? '没有上报' : '',
+                point.sent === null ? '未上报' : '',
                 point.valid ? '' : '有效数据不足',
-                point.madeHours ? `含 ${point.madeHours} 个由分钟值算出的小时` : ''
+                point.madeHours ? `含 ${point.madeHours} 个由分钟值计算的小时` : ''
               ]
                 .filter(Boolean)
                 .join('；')
@@ -52,7 +52,7 @@ const formatValue = (value: number | null | undefined) => (value === null || val
         </tr>
       </tbody>
     </table>
-    <p v-if="notablePoints.length > shownPoints.length" class="quiet muted gap-below">另有 {{ notablePoints.length - shownPoints.length }} 个，缩短时段可以看全。</p>
+    <p v-if="notablePoints.length > shownPoints.length" class="quiet muted gap-below">另有 {{ notablePoints.length - shownPoints.length }} 个，缩短时段可查看全部。</p>
   </div>
 </template>
 

@@ -60,7 +60,7 @@ function endDrag() {
 
 <template>
   <div class="month">
-    <p class="small-text"><b>近 30 天</b> <span class="hint">{{ name }}，拖动窗口换时段</span></p>
+    <p class="small-text"><b>近 30 天</b> <span class="hint">{{ name }}，拖动窗口切换时段</span></p>
     <div ref="box" class="strip">
       <svg v-if="width" :width="width" :height="height" aria-hidden="true">
         <path :d="path" />

@@ -38,7 +38,7 @@ async function openPacket(cell: CellView) {
           :label="column.unit ? `${column.name}（${unitText(column.unit)}）` : column.name" min-width="130" align="right">
           <template v-for="(cell, only) in [cellOf(row, column.code)]" :key="only">
             <span v-if="!cell" class="missing">缺数</span>
-            <span v-else-if="cell.imported" class="figure" title="导入的历史数据，没有原始报文">{{ numberText(cell.value!) }}<em>导入</em></span>
+            <span v-else-if="cell.imported" class="figure" title="导入的历史数据，无原始报文">{{ numberText(cell.value!) }}<em>导入</em></span>
             <button v-else type="button" class="as-link figure" :class="{ invalid: !cell.valid }" :title="`查看原始报文${cell.suspect ? '；数值超出物理范围，存疑' : ''}`"
               @click="openPacket(cell)">
               {{ meanOf(cell) === null ? (cell.total === null ? cell.text ?? '缺数' : '只有累计值') : numberText(meanOf(cell)!) }}<template

@@ -49,19 +49,19 @@ const openMarkDesk = () => router.push(`/marks/desk?outlet=${outlets.value[0]!.o
 <template>
   <aside class="card side" aria-label="选中的时段">
     <header><h2>{{ chosen ? '选中的时段' : '整段时间' }}</h2><button v-if="chosen" type="button" class="as-link" @click="emit('clear')">取消</button></header>
-    <p><b>{{ stretchText(from, until) }}</b><span class="hint">{{ spanText(until - from) }}，{{ chosen ? '在图上拖动可改' : '在图上拖动可选一段' }}</span></p>
+    <p><b>{{ stretchText(from, until) }}</b><span class="hint">{{ spanText(until - from) }}，{{ chosen ? '在图上拖动可调整' : '在图上拖动可选择时段' }}</span></p>
     <div class="sums">
       <section v-for="{ line, sum } in lines" :key="line.key">
         <h3><i :style="{ background: line.colour }" />{{ line.name }} <small>{{ plot?.title }}</small></h3>
         <dl v-if="sum">
           <div class="grow"><dt>平均</dt><dd>{{ numberText(sum.mean, sum.mean < 10 ? 2 : 1) }}</dd></div>
           <div class="grow"><dt>最高</dt><dd :class="{ bad: sum.over }">{{ numberText(sum.most, sum.most < 10 ? 2 : 1) }}</dd></div>
-          <div v-if="sum.over !== undefined" class="grow"><dt>超限</dt><dd :class="{ bad: sum.over }">{{ sum.over }} <small>{{ countUnit }}</small></dd></div>
+          <div v-if="sum.over !== undefined" class="grow"><dt>高于限值</dt><dd :class="{ bad: sum.over }">{{ sum.over }} <small>{{ countUnit }}</small></dd></div>
         </dl>
-        <p v-else class="hint">没有参与统计的{{ kinds.find(one => one.key === kind)?.word }}值</p>
+        <p v-else class="hint">未参与统计的{{ kinds.find(one => one.key === kind)?.word }}值</p>
       </section>
       <section v-if="session.may('readOrders')">
-        <h3>这段时间里</h3>
+        <h3>该时段</h3>
         <p v-if="orderEvents.length === 0" class="hint">没有督办单</p>
         <ol>
           <li v-for="one in orderEvents" :key="one.word + one.order.id">
@@ -72,8 +72,8 @@ const openMarkDesk = () => router.push(`/marks/desk?outlet=${outlets.value[0]!.o
       </section>
     </div>
     <footer>
-      <el-button v-if="chosen" type="primary" @click="emit('zoom', roundedRange[0], roundedRange[1])">放大到这一段</el-button>
-      <el-button v-if="chosen && session.may('markData') && outlets[0]" @click="openMarkDesk">标记这一段</el-button>
+      <el-button v-if="chosen" type="primary" @click="emit('zoom', roundedRange[0], roundedRange[1])">放大到该时段</el-button>
+      <el-button v-if="chosen && session.may('markData') && outlets[0]" @click="openMarkDesk">标记该时段</el-button>
       <el-button v-if="outlets[0] && session.may('readVerdicts')"
         @click="router.push(`/verdicts?outletId=${outlets[0]!.outletId}&from=${dateText(from)}&to=${dateText(until - 1)}`)">
         查看判定

@@ -30,10 +30,10 @@ useLive('samplers', () => void load.reload())
 /** For each custody step, its API path and the description of its effect that the dialog shows. */
 const custodySteps: Record<string, { path: 'take' | 'hand-over' | 'receive' | 'result' | 'discard', brings: string }> = {
   take: { path: 'take', brings: '取出样品、加封，填写封条号并拍照。' },
-  handOver: { path: 'hand-over', brings: '写明接样人，样品仍处于已取走。' },
-  receive: { path: 'receive', brings: '核对封条号；与取样时不同的要说明原因。' },
-  result: { path: 'result', brings: '结果会显示在对应的超标判定上。' },
-  discard: { path: 'discard', brings: '样品不再使用，写明原因。' },
+  handOver: { path: 'hand-over', brings: '填写接样人，样品仍处于已取走。' },
+  receive: { path: 'receive', brings: '核对封条号；与取样时不一致时须说明原因。' },
+  result: { path: 'result', brings: '结果将显示在对应的超标判定上。' },
+  discard: { path: 'discard', brings: '样品不再使用，请填写原因。' },
 }
 
 const isOrderOpen = ref(false)
@@ -82,7 +82,7 @@ const stepLabel = computed(() => chosenSample.value?.next.find(one => one.act ==
         </section>
         <section class="card">
           <h2 class="gap-below">样品与流转</h2>
-          <p v-if="!data.samples.length" class="hint">尚未留过样。</p>
+          <p v-if="!data.samples.length" class="hint">尚未留样。</p>
           <article v-for="sample in data.samples" :key="sample.id" class="sample">
             <div class="line">
               <span>
@@ -112,7 +112,7 @@ const stepLabel = computed(() => chosenSample.value?.next.find(one => one.act ==
         </section>
         <section class="card">
           <h2 class="gap-below">留样指令</h2>
-          <el-table :data="data.tasks" size="small" empty-text="尚未下达过留样">
+          <el-table :data="data.tasks" size="small" empty-text="尚未下达留样">
             <TableColumn v-slot="{ row }" :of="data.tasks" label="时间" width="130"><DateTimeText :value="row.requestedAt" /></TableColumn>
             <TableColumn v-slot="{ row }" :of="data.tasks" label="状态" width="100"><StateTag v-bind="taskStates[row.state]" /></TableColumn>
             <TableColumn v-slot="{ row }" :of="data.tasks" label="来源" width="110">
@@ -126,7 +126,7 @@ const stepLabel = computed(() => chosenSample.value?.next.find(one => one.act ==
           </el-table>
         </section>
       </div>
-      <ActionDialog v-model="order" v-model:open="isOrderOpen" title="下达留样" verb="下达" next="命令发给数采仪，采样器留样后上报瓶号；样品按保存期到期前取走。"
+      <ActionDialog v-model="order" v-model:open="isOrderOpen" title="下达留样" verb="下达" next="命令发送给数采仪，采样器留样后上报瓶号；样品须在保存期届满前取走。"
         :save="() => call('POST', `/api/samplers/${id}/order`, order)" @done="load.reload()">
         <FormField v-slot="{ id: field }" field="reason" label="原因" required>
           <el-input :id="field" v-model="order.reason" type="textarea" :rows="2" placeholder="例如：群众举报夜间排水异常" />

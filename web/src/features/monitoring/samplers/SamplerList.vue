@@ -26,10 +26,10 @@ function save() {
   <ListPage ref="list" name="samplers" path="/api/samplers" search-for="企业、排放口、MN" :row-path="row => `/samplers/${row.id}`"
     :shows="['enterpriseName', 'outletName', 'automatic', 'room', 'full', 'expired', 'lastAt']"
     :looks="{ full: { text: row => `${row.full} / ${row.bottles}` } }"
-    :empty="{ title: '尚未登记自动采样器', detail: '废水排放口的自动采样器由监控中心登记，超标判定作出后自动留样，也可以人工下达。' }">
+    :empty="{ title: '尚未登记自动采样器', detail: '废水排放口的自动采样器由监控中心登记，超标判定作出后自动留样，也可人工下达。' }">
     <template #actions><el-button v-if="session.may('editSources')" type="primary" @click="model = blank(); isDialogOpen = true">登记采样器</el-button></template>
   </ListPage>
-  <ActionDialog v-model="model" v-model:open="isDialogOpen" title="登记自动采样器" verb="登记" next="登记后超标判定会自动下达留样，两次留样至少间隔规则的分钟数。" :save="save" @done="list?.reload()">
+  <ActionDialog v-model="model" v-model:open="isDialogOpen" title="登记自动采样器" verb="登记" next="登记后超标判定将自动下达留样，两次留样至少间隔规则的分钟数。" :save="save" @done="list?.reload()">
     <FormField v-slot="{ id }" field="outletId" label="废水排放口" required>
       <el-select :id="id" v-model="model.outletId" filterable remote :remote-method="searchOutlets" placeholder="输入企业或排放口名称">
         <el-option v-for="one in outlets" :key="one.outletId" :value="one.outletId" :label="`${one.enterprise} ${one.outlet}`" />

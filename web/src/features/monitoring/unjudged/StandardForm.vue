@@ -33,13 +33,13 @@ function fitFields(filled: FormValues): FieldOverrides {
 }
 
 function onDone(answer: unknown) {
-  showSuccess(`已为 ${(answer as Schemas['ApplyStandardApplied']).outlets} 个排放口指定标准，已经收到的小时值随即补判`)
+  showSuccess(`已为 ${(answer as Schemas['ApplyStandardApplied']).outlets} 个排放口指定标准，已收到的小时值随即补判`)
   emit('done')
 }
 </script>
 
 <template>
   <RequestForm v-model:open="open" path="/api/outlets/standards" :title="`为 ${rows.length} 个排放口指定执行标准`" verb="指定标准"
-    next="起始日期以后收到的小时值按这个标准补判。" :initial="{ units: 'new', from: rows.map(row => row.firstDay).sort()[0] ?? today() }" :overrides="fitFields"
+    next="起始日期后收到的小时值按该标准补判。" :initial="{ units: 'new', from: rows.map(row => row.firstDay).sort()[0] ?? today() }" :overrides="fitFields"
     :extra-body="{ outletIds: rows.map(row => row.id) }" @done="onDone" />
 </template>

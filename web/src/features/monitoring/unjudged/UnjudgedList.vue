@@ -28,7 +28,7 @@ const reload = () => list.value?.reload()
 function openStandardForm(rows: Row[]) { [chosenRows.value, isStandardOpen.value] = [rows, true] }
 function openWaiver(rows: Row[]) { [chosenRows.value, isWaiverOpen.value] = [rows, true] }
 async function registerFactors(rows: Row[]) {
-  await perform(() => call('POST', '/api/unjudged/factors', { ids: idsOf(rows) }), '已登记因子，已经收到的小时值随即补判')
+  await perform(() => call('POST', '/api/unjudged/factors', { ids: idsOf(rows) }), '已登记因子，已收到的小时值随即补判')
   await reload()
 }
 async function cancelWaivers(rows: Row[]) {
@@ -40,15 +40,15 @@ async function cancelWaivers(rows: Row[]) {
 <template>
   <ListPage ref="list" name="unjudged" path="/api/unjudged" search-for="企业、排放口、因子" :initial="{ enterpriseId: '' }"
     :selectable="session.may('editSources')" :row-path="row => `/sources/${row.enterpriseId}?part=outlets`"
-    :empty="{ title: '没有等待判定的数据', detail: '排放口上传了污染物的小时值，却因为缺少因子、标准或者限值而不能判定时，列在这里。' }">
+    :empty="{ title: '暂无等待判定的数据', detail: '排放口已上传污染物的小时值，但因缺少因子、标准或限值而无法判定时，在此列出。' }">
     <template #filters="{ filter }">
-      <el-tag v-if="filter.enterpriseId" closable @close="filter.enterpriseId = ''">只看一家企业</el-tag>
+      <el-tag v-if="filter.enterpriseId" closable @close="filter.enterpriseId = ''">按企业筛选</el-tag>
     </template>
     <template #above>
-      <p class="said muted inset">这些数据即使超标也不会下发督办。补齐以后，已经收到的小时值自动补判；过了督办时效的只记录判定，不再下发督办单。</p>
+      <p class="said muted inset">这些数据即使超标也不会下发督办。补齐后，已收到的小时值自动补判；已过督办时效的仅记录判定，不再下发督办单。</p>
       <StandardForm v-model:open="isStandardOpen" :rows="chosenRows" @done="reload" />
-      <RequestForm v-model:open="isWaiverOpen" path="/api/unjudged/waive" :title="`${chosenRows.length} 个排放口的这些数据不需判定`" verb="确认不需判定"
-        next="数据照常保存，不再提醒；排放口上传别的污染物时会重新列出。可以随时恢复。" success="已记为不需判定" :extra-body="{ ids: idsOf(chosenRows) }" @done="reload" />
+      <RequestForm v-model:open="isWaiverOpen" path="/api/unjudged/waive" :title="`${chosenRows.length} 个排放口的这些数据无需判定`" verb="确认无需判定"
+        next="数据照常保存，不再提醒；排放口上传其他污染物时将重新列出。可随时恢复。" success="已记为无需判定" :extra-body="{ ids: idsOf(chosenRows) }" @done="reload" />
     </template>
     <template #bulk="{ rows }">
       <el-button v-if="withoutFactor(rows).length" size="small" type="primary" @click="registerFactors(withoutFactor(rows))">
@@ -57,7 +57,7 @@ async function cancelWaivers(rows: Row[]) {
       <el-button v-if="withoutStandard(rows).length" size="small" type="primary" @click="openStandardForm(withoutStandard(rows))">
         指定标准（{{ withoutStandard(rows).length }}）
       </el-button>
-      <el-button v-if="waitingRows(rows).length" size="small" @click="openWaiver(waitingRows(rows))">不需判定（{{ waitingRows(rows).length }}）</el-button>
+      <el-button v-if="waitingRows(rows).length" size="small" @click="openWaiver(waitingRows(rows))">无需判定（{{ waitingRows(rows).length }}）</el-button>
       <el-button v-if="waivedRows(rows).length" size="small" @click="cancelWaivers(waivedRows(rows))">恢复（{{ waivedRows(rows).length }}）</el-button>
     </template>
     <template v-if="session.may('editSources')" #row-actions="{ row }">

@@ -21,7 +21,7 @@ const path = computed(() => `/unjudged?state=open${props.enterpriseId ? `&enterp
 
 <template>
   <p v-if="load.data.value" class="unjudged" role="status">
-    {{ load.data.value }} 个排放口有数据没有判定，不能说明是否达标。<RouterLink :to="path">查看原因 ›</RouterLink>
+    {{ load.data.value }} 个排放口有数据未判定，无法判断是否达标。<RouterLink :to="path">查看原因 ›</RouterLink>
   </p>
 </template>
 

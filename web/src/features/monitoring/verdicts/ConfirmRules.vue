@@ -19,7 +19,7 @@ defineExpose({ begin })
 /** Confirms the rules one at a time. Rules already confirmed stay confirmed when a later one is refused. */
 async function confirm(body: FormValues) {
   for (const rule of chosenRules.value) {
-    await post(`/api/rules/${rule.digest}/confirm`, isSetting(rule) ? { ...body, source: '本系统的设置，没有原文' } : body)
+    await post(`/api/rules/${rule.digest}/confirm`, isSetting(rule) ? { ...body, source: '本系统的设置，无原文' } : body)
     chosenRules.value = chosenRules.value.filter(one => one !== rule)
   }
 }
@@ -32,7 +32,7 @@ async function confirm(body: FormValues) {
     <template #above>
       <ul class="chosen"><li v-for="rule in chosenRules" :key="rule.digest">
         <RouterLink :to="`/rules/${rule.digest}`" target="_blank">{{ rule.title }}</RouterLink>{{ ' ' }}
-        <span class="hint">{{ isSetting(rule) ? '本系统的设置，没有原文' : rule.document }}</span>
+        <span class="hint">{{ isSetting(rule) ? '本系统的设置，无原文' : rule.document }}</span>
       </li></ul>
     </template>
   </RequestForm>

@@ -9,7 +9,7 @@ const { data: check } = useLoad(() => get('/api/rules/checked'))
 
 <template>
   <details v-if="check" class="checked">
-    <summary><b>随程序发布的法规核对到 {{ check.upTo }}</b>，不含此后的修改；已知缺少 {{ check.missing.length }} 项</summary>
+    <summary><b>系统内置法规核对至 {{ check.upTo }}</b>，不含此后的修改；已知缺少 {{ check.missing.length }} 项</summary>
     <p class="gap-above">{{ dayText(check.day) }} 核对。{{ check.scope }}</p>
     <ul><li v-for="one in check.missing" :key="one">{{ one }}</li></ul>
   </details>

@@ -26,21 +26,21 @@ const confirming = ref<InstanceType<typeof ConfirmRules>>()
           <div>
             <h1>办案前要确认的规则</h1>
             <p v-if="waitingRules.length" class="hint">
-              本单位的超标案件依据下面 {{ data.length }} 项规则，还有 {{ waitingRules.length }} 项要由法制审核人员确认，然后才能制作事先告知书。
-              排放标准确认之前，超标督办单暂缓下发。
+              本单位的超标案件依据以下 {{ data.length }} 项规则，还有 {{ waitingRules.length }} 项须由法制审核人员确认，之后方可制作事先告知书。
+              排放标准确认前，超标督办单暂缓下发。
             </p>
-            <p v-else class="hint">都已确认，超标案件可以告知。以后接入执行其他标准的排放口，这里可能再增加。</p>
+            <p v-else class="hint">均已确认，超标案件可告知。今后如接入执行其他标准的排放口，此处可能再增加。</p>
           </div>
           <el-button v-if="waitingRules.length && session.may('confirmRules')" type="primary"
             @click="confirming?.begin(waitingRules, load.reload)">{{ confirmWord(waitingRules) }} {{ waitingRules.length }} 条</el-button>
         </header>
         <section v-for="{ rule, text, changed, checked } in data" :key="rule.digest" class="card">
           <h2><RouterLink :to="`/rules/${rule.digest}`">{{ rule.title }}</RouterLink> <StateTag v-bind="ruleStates[rule.state]" /></h2>
-          <p v-if="isSetting(rule)" class="hint source gap-below">这是本系统的设置，没有原文可以核对。请阅读，本单位同意照此办理的就确认。</p>
+          <p v-if="isSetting(rule)" class="hint source gap-below">此项为系统设置，无原文可供核对。请阅读，如本单位同意按此办理，请予确认。</p>
           <p v-else class="hint source gap-below">请对照原文：{{ rule.issuer }} · {{ rule.document }} · {{ rule.clause }}</p>
           <p v-if="checked && !isSetting(rule)" class="hint source gap-below">{{ checked }}</p>
           <p v-if="rule.kind === 'limits' && rule.state === 'waiting'" class="hint source gap-below">
-            请同时核对有无修改单或新版本。限值已有变化时，先在<RouterLink to="/local-rules">本地规则</RouterLink>导入，再确认。
+            请同时核对有无修改单或新版本。限值已有变化时，请先在<RouterLink to="/local-rules">本地规则</RouterLink>导入，再确认。
           </p>
           <el-alert v-if="changed" type="warning" :title="changed" :closable="false" />
           <RuleContent v-if="rule.state === 'waiting'" :text="text" />

@@ -47,7 +47,7 @@ const explainVerdict = (row: Row, factor: string) => openWhy(() => get('/api/ver
     </header>
     <LoadState :load="load">
       <template #default="{ data }">
-        <EmptyState v-if="!data.length" kind="nothing-found" title="这段时间没有判定" detail="没有收到小时数据，或者该排放口当时没有适用的限值。可换一个时段。" />
+        <EmptyState v-if="!data.length" kind="nothing-found" title="该时段无判定结果" detail="未收到小时数据，或该排放口当时无适用的限值。可更换时段。" />
         <div v-else class="card scroll">
           <table class="ruled">
             <thead><tr><th scope="col">时段</th><th v-for="[code, name] in factors" :key="code" scope="col">{{ name }}</th></tr></thead>

@@ -9,10 +9,10 @@ const emit = defineEmits<{ done: [] }>()
 const router = useRouter()
 const { busy, run } = useBusy()
 async function raiseClues() {
-  if (!await confirmAction(`把 ${props.ids.length} 项判定中的超标转为线索？同一排放口、同一因子的合为一条，立案期限从今天起算。`, '转为线索')) return
+  if (!await confirmAction(`是否将 ${props.ids.length} 项判定中的超标转为线索？同一排放口、同一因子的合并为一条，立案期限自今日起算。`, '转为线索')) return
   const result = await run(() => call('POST', '/api/clues/from-verdicts', { verdictIds: [...props.ids] }))
   if (!result) return
-  showPending(`登记了 ${result.clues.length} 条线索${result.skipped ? `；另有 ${result.skipped} 项不是超标，或者已有督办单、线索` : ''}`)
+  showPending(`已登记 ${result.clues.length} 条线索${result.skipped ? `；另有 ${result.skipped} 项非超标，或已有督办单、线索` : ''}`)
   emit('done')
   await router.push(result.clues.length === 1 ? `/clues/${result.clues[0]!.id}` : '/clues')
 }

@@ -21,16 +21,16 @@ watch(open, now => { if (now) void rejudge() })
 
 <template>
   <el-drawer v-model="open" :title="`重新判定 ${day}`" size="min(1000px, 96vw)" append-to-body>
-    <p class="hint">{{ outletName }}。只计算、不写入：默认用数据当日施行的规则，结果应与存储的判定逐字节一致。</p>
+    <p class="hint">{{ outletName }}。仅计算、不写入：默认用数据当日施行的规则，结果应与存储的判定逐字节一致。</p>
     <div class="in-row-wide gap-around">
       <el-date-picker v-model="rulesDay" type="date" value-format="YYYY-MM-DD" placeholder="改用某日施行的规则" aria-label="改用某日施行的规则" />
       <el-button type="primary" :loading="busy" @click="rejudge">计算</el-button>
-      <el-checkbox v-model="onlyDiffering" label="只看与存储不同的" />
+      <el-checkbox v-model="onlyDiffering" label="仅看与存储不一致的结果" />
     </div>
     <p v-if="problem" class="fault" role="alert">{{ problem.title }}（<CodeLink :code="problem.code" />）</p>
     <template v-else-if="answer">
       <p class="sum box-caution gap-below" :class="{ good: answer.same }" role="status">{{ answer.sentence }}</p>
-      <el-table :data="lines" size="small" max-height="62vh" empty-text="没有不同的结果">
+      <el-table :data="lines" size="small" max-height="62vh" empty-text="暂无不同的结果">
         <TableColumn v-slot="{ row }" :of="lines" label="时段" width="130">
           <DateTimeText :value="row.startAt" :form="row.period === 'day' ? 'date' : 'short'" />
         </TableColumn>
@@ -40,7 +40,7 @@ watch(open, now => { if (now) void rejudge() })
         <TableColumn v-slot="{ row }" :of="lines" label="存储" width="120">{{ row.storedWord ?? '未存储' }}</TableColumn>
         <TableColumn v-slot="{ row }" :of="lines" label="说明" min-width="260" show-overflow-tooltip>{{ row.sentence }}</TableColumn>
       </el-table>
-      <p class="code">规则库摘要 {{ answer.book }}</p>
+      <p class="code">规则库校验值 {{ answer.book }}</p>
     </template>
   </el-drawer>
 </template>

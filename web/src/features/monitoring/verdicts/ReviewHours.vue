@@ -35,8 +35,8 @@ async function load() {
 
 const check = (now: ReturnType<typeof blank>) => ({
   hours: now.hours.length ? undefined : ['请在上表勾选要审核的小时'],
-  valid: now.valid === undefined ? ['请选择认定有效还是无效'] : undefined,
-  reason: now.reason.trim() ? undefined : ['请写明核对了什么材料、依据是什么'],
+  valid: now.valid === undefined ? ['请选择认定有效或无效'] : undefined,
+  reason: now.reason.trim() ? undefined : ['请填写核对的材料及依据'],
 })
 
 async function save() {

@@ -22,7 +22,7 @@ const causes = computed(() => {
   <h2 class="gap-below">规则内容 <button type="button" class="as-link" @click="showsRaw = !showsRaw">{{ showsRaw ? '查看表格' : '查看规则文件原文' }}</button></h2>
   <pre v-if="showsRaw" tabindex="0" aria-label="规则文件内容">{{ text }}</pre>
   <template v-else-if="causes.length">
-    <p class="hint">这份文件写的是下列案由。条款、档次和各个版本在案由库里看。</p>
+    <p class="hint">该文件涉及下列案由。条款、档次和各个版本在案由库中查看。</p>
     <p v-for="one in causes" :key="one.code"><RouterLink :to="`/causes/${one.code}`">{{ one.code }} {{ plainText(one.name ?? '') }}</RouterLink></p>
   </template>
   <RuleValue v-else :value="content" />

@@ -19,8 +19,8 @@ const load = useLoad(() => get(`/api/rules/${digest}`))
 useLive('rules', () => void load.reload())
 // Chinese descriptions of a rule's origin. Older files state their origin in English, for programmers.
 const origins = {
-  text: '随程序发布，照原文录入', secondHand: '随程序发布，转引自公开材料', memory: '随程序发布，待核对原文',
-  setting: '随程序发布，是本项目的默认设定', ownSetting: '本单位设定',
+  text: '系统内置，照原文录入', secondHand: '系统内置，引自二手资料，待核对原文', memory: '系统内置，待核对原文',
+  setting: '系统内置，为本项目的默认设定', ownSetting: '本单位设定',
 }
 const keepIfChinese = (text?: string | null) => (text && /[一-龥]/.test(text) && !hasEnglish(text) ? text : undefined)
 </script>
@@ -35,8 +35,8 @@ const keepIfChinese = (text?: string | null) => (text && /[一-龥]/.test(text) 
             <p class="hint">{{ data.rule.kindWord }} · {{ data.rule.document }} · {{ data.rule.clause }}</p>
           </div>
           <RequestButton v-if="data.rule.state === 'waiting'" :path="`/api/rules/${digest}/confirm`" :word="confirmWord([data.rule])" permission="confirmRules"
-            :title="`确认规则：${data.rule.title}`" verb="确认" next="确认只做一次，记入您的姓名和时间；此后依据此规则的文书可以签发。"
-            :overrides="{ source: isSetting(data.rule) ? null : { kind: 'text' } }" :extra-body="isSetting(data.rule) ? { source: '本系统的设置，没有原文' } : {}"
+            :title="`确认规则：${data.rule.title}`" verb="确认" next="只需确认一次，记入您的姓名和时间；此后依据此规则的文书可签发。"
+            :overrides="{ source: isSetting(data.rule) ? null : { kind: 'text' } }" :extra-body="isSetting(data.rule) ? { source: '本系统的设置，无原文' } : {}"
             @done="load.reload()" />
         </header>
         <el-alert v-if="data.changed" type="warning" :title="data.changed" :closable="false" show-icon />
@@ -50,12 +50,12 @@ const keepIfChinese = (text?: string | null) => (text && /[一-龥]/.test(text) 
               <template v-if="data.rule.confirmedBy">
                 {{ data.rule.confirmedBy }}（{{ data.rule.confirmedPost }}），<DateTimeText :value="data.rule.confirmedAt" />
               </template>
-              <template v-else>{{ data.rule.state === 'waiting' ? '尚未确认' : '不需要确认' }}</template>
+              <template v-else>{{ data.rule.state === 'waiting' ? '尚未确认' : '无需确认' }}</template>
             </el-descriptions-item>
             <el-descriptions-item label="录入依据">
               {{ plainText((data.rule.path.startsWith('uploaded/') ? data.origin : keepIfChinese(data.origin)) ?? origins[data.rule.provenance]) }}
             </el-descriptions-item>
-            <el-descriptions-item v-if="data.checked" label="后来的核对" :span="2">{{ data.checked }}</el-descriptions-item>
+            <el-descriptions-item v-if="data.checked" label="后续核对" :span="2">{{ data.checked }}</el-descriptions-item>
             <el-descriptions-item v-if="keepIfChinese(data.note)" label="说明" :span="2">{{ data.note }}</el-descriptions-item>
             <el-descriptions-item label="核对所用原文">{{ data.rule.confirmedSource ? plainText(data.rule.confirmedSource) : '无' }}</el-descriptions-item>
             <el-descriptions-item label="核对结论">{{ data.rule.confirmedNote ? plainText(data.rule.confirmedNote) : '无' }}</el-descriptions-item>

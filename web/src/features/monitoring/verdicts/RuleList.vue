@@ -26,7 +26,7 @@ const blockingCount = computed(() => neededRules.data.value?.filter(rule => rule
     :selectable="session.may('confirmRules')" :row-path="row => `/rules/${row.digest}`" :row-title="row => row.title"
     :shows="['title', 'state', 'kindWord', 'document', 'edition', 'standing', 'inForceFrom', 'trust', 'confirmedBy', 'confirmedAt']"
     :looks="{ edition: { text: row => `第${row.edition}版` }, trust: { kind: 'state', words: words.Provenance, text: row => row.provenance } }"
-    :empty="{ title: '没有规则', detail: '规则随程序发布，本地的在“本地规则”中导入。' }">
+    :empty="{ title: '暂无规则', detail: '通用规则由系统内置，本地规则在“本地规则”中导入。' }">
     <template #filters="{ filter }">
       <el-select v-model="filter.kindWord" clearable filterable placeholder="种类" aria-label="种类" :options="optionsOf(kinds)" />
       <el-select v-model="filter.standing" clearable placeholder="效力" aria-label="效力" :options="optionsOf(words.LawStanding)" />
@@ -38,7 +38,7 @@ const blockingCount = computed(() => neededRules.data.value?.filter(rule => rule
         <b>办案前只须确认其中 {{ blockingCount }} 项</b> <el-button type="primary" @click="$router.push('/rules/needed')">查看这 {{ blockingCount }} 项</el-button>
       </p>
       <p class="hint note">
-        除了<RouterLink to="/rules/needed">办案前要确认的规则</RouterLink>，下面“待确认”的都不必现在办理：有案件用到时，它会进入法制审核人员的待办。
+        除了<RouterLink to="/rules/needed">办案前要确认的规则</RouterLink>，以下“待确认”的规则均无需立即办理；案件涉及时，相应规则将进入法制审核人员的待办。
       </p>
     </template>
     <template #bulk="{ rows, reload }">

@@ -64,7 +64,7 @@ const day = computed(() => (load.data.value ? dateText(load.data.value.startAt) 
           被取代（{{ data.supersededWhy }}），保留备查。<RouterLink v-if="data.supersededBy" :to="`/verdicts/${data.supersededBy}`">查看新的判定</RouterLink>
         </p>
         <p v-if="data.awaitsReview" class="card gone" role="status">
-          这项判定涉及存疑或者超测量上限的数据，待人工审核：{{ session.may('reviewData') ? '请核对后认定这些小时的数据有效还是无效。' : '由监控中心或者监管科室认定有效还是无效后重新判定。' }}
+          该判定涉及存疑或超测量上限的数据，待人工审核：{{ session.may('reviewData') ? '请核对后认定这些小时的数据有效或无效。' : '由监控中心或监管科室认定有效或无效后重新判定。' }}
         </p>
         <section class="figures" aria-label="关键数字">
           <div v-for="one in figuresOf(data)" :key="one.name" class="card"><span class="hint">{{ one.name }}</span><b>{{ one.text }}</b></div>

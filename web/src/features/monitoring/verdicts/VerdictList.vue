@@ -25,7 +25,7 @@ const session = useSession()
       awaitsReview: { text: row => (row.awaitsReview && !row.supersededAt ? '待审核' : '不需要') },
       trust: { kind: 'state', words: { ...trusts, text: { ...trusts.text, word: '据原文或档案' } }, text: row => row.trust },
     }"
-    :empty="{ title: '没有判定为超标或者预警的数据', detail: '小时数据到达即判定，自然日结束后判定日均值；超标、预警和有效数据不足的日子列在这里，达标的在排放口的“逐时判定”里看。' }">
+    :empty="{ title: '暂无判定为超标或预警的数据', detail: '小时数据到达即判定，自然日结束后判定日均值；超标、预警和有效数据不足的日期在此列出，达标情况见排放口的“逐时判定”。' }">
     <template #filters="{ filter }">
       <el-select v-model="filter.period" clearable placeholder="小时和日" aria-label="均值">
         <el-option value="hour" label="小时均值" />

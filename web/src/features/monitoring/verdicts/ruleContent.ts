@@ -23,13 +23,13 @@ const wordsByKind: Partial<Record<string, typeof causeWords>> = {
   'standard-scopes': { general: '各行业通用' },
   'grab-samples': { says: '规定' },
   'causes': causeWords,
-  'cross-checks': { tables: '所需的表', tolerances: '容差', explanations: '可能的正常原因', next_step: '怎样核查', per: '分期', reopens: '有新记录时重新列出',
+  'cross-checks': { tables: '所需的表', tolerances: '容差', explanations: '可能的正常原因', next_step: '核查方法', per: '分期', reopens: '有新记录时重新列出',
     counts_reports: '按年统计存疑的报告' },
   'duties': { duties: '对办案的要求', words: '条文', covers: '一并涉及的款、项', repeats: '与下列要求相同', case: '示例', not_binding: '不约束办案的条文', provisions: '条、款、项' },
   'recorded-steps': {
     steps: '事项', direct_first: '应先直接送达', day: '办理日期', hours: '实施时间的限制', question: '所填的时间', until: '至', unless: '例外', form: '形式', to: '致',
   },
-  'yearly-report': { tables: '各表', parts: '是哪几项的合计', money: '是金额' },
+  'yearly-report': { tables: '各表', parts: '合计所含项目', money: '是金额' },
   'curb-grounds': { grounds: '情形', needs: '须查明的事实', toxic_words: '有毒物质的识别用语', toxic_times: '达到限值的倍数', earlier_penalties: '此前受处罚的次数' },
   'patterns': { causes: '异常的原因' },
   'seizure-grounds': {
@@ -42,7 +42,7 @@ const wordsByKind: Partial<Record<string, typeof causeWords>> = {
     question: '清单问题', answers: '答案', blank: '填空', known_fact: '裁量情节', says: '文书用语', begins_act: '是行为的起始日', ends_act: '是行为的终了日',
     unless_permit: '案卷中有排污许可证时不推定',
   },
-  'violation-elements': { elements: '要件', measured: '须有监测报告或者自动监测数据', kinds: '证据种类' },
+  'violation-elements': { elements: '要件', measured: '须有监测报告或自动监测数据', kinds: '证据种类' },
 }
 
 /** Collects the names that a file gives to its own codes. */

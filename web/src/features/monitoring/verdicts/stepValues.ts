@@ -1,10 +1,10 @@
 const needs = {
   restitution_owed: '有财物或证件应当返还',
-  officers: '两名承办人的执法证件有效', decision_served: '处罚决定已经送达', money_owed: '有款项未缴清', nothing_owed: '没有未缴的款项',
-  late_fee_owed: '有加处罚款未缴', order_term_over: '责令改正的期限已经届满', duty_open: '有罚款以外的义务未履行', unperformed: '有义务未履行',
+  officers: '两名承办人的执法证件有效', decision_served: '处罚决定已送达', money_owed: '有款项未缴清', nothing_owed: '没有未缴的款项',
+  late_fee_owed: '有加处罚款未缴', order_term_over: '责令改正的期限已届满', duty_open: '有罚款以外的义务未履行', unperformed: '有义务未履行',
   goods_held: '有仍在查封、扣押的财物', only_unclaimed_fee_owed: '只欠未经催告或决定的加处罚款', demolition_ordered: '已责令拆除',
   goods_confiscated: '决定没收非法财物', demand_running: '在催告期间', demand_over: '催告期已经届满', not_stayed: '没有中止或停止执行',
-  not_with_court: '尚未申请法院执行', never_contested: '当事人未复议、未起诉', contest_over: '复议、起诉期限已经届满', court_time_open: '在申请法院执行的期限内',
+  not_with_court: '尚未申请法院执行', never_contested: '当事人未复议、未起诉', contest_over: '复议、起诉期限已届满', court_time_open: '在申请法院执行的期限内',
   deferral_granted: '已批准延期或分期缴纳', party_is_person: '当事人是公民', party_is_organisation: '当事人是法人或其他组织', ordinary_case: '不是当场处罚',
 }
 
@@ -25,7 +25,7 @@ const stepValues: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   from: { act: '办理之日', service: '送达之日', closing: '结案之日' },
   effects: {
     stay_enforcement: '暂停催告和强制执行', waive_late_fee: '减免加处罚款', end_enforcement: '核销未缴的款项', impose_late_fee: '确定加处罚款',
-    collect_on_site: '可按当场收缴入账', perform_duties: '其他处罚已经履行', dispose_of_goods: '没收的财物已经处理', rectify_for_party: '已代为改正',
+    collect_on_site: '可按当场收缴入账', perform_duties: '其他处罚已履行', dispose_of_goods: '没收的财物已处理', rectify_for_party: '已代为改正',
     leave_duties_to_court: '由法院执行', set_refusal_aside: '不按法院不予受理或不予执行的裁定处理', tell_bank_of_deferral: '已通知收缴机构',
   },
 }

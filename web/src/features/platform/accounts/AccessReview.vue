@@ -38,9 +38,9 @@ function onWithdrawn(answer: unknown) {
 
 <template>
   <ListPage ref="list" name="access-review" path="/api/access-review" search-for="姓名、账号、单位" :by-division="false"
-    :empty="{ title: '没有需要清理的权限', detail: '已离岗的人、长期不用的账号、代理岗位、旧密钥、已关闭的企业和到期的运维合同会列在这里。' }">
+    :empty="{ title: '暂无需要清理的权限', detail: '已离岗的人员、长期未使用的账号、代理岗位、旧密钥、已关闭的企业和到期的运维合同在此列出。' }">
     <template #above>
-      <el-alert v-if="notWithdrawn.length" type="warning" title="以下各项没有收回" class="kept" @close="notWithdrawn = []">
+      <el-alert v-if="notWithdrawn.length" type="warning" title="以下各项未收回" class="kept" @close="notWithdrawn = []">
         <p v-for="line in notWithdrawn" :key="line">{{ plainText(line) }}</p>
       </el-alert>
       <RequestForm v-model:open="isDialogOpen" path="/api/access-review/withdraw" :title="title" verb="收回" :extra-body="{ ids: chosenRows.map(row => row.id) }"

@@ -35,8 +35,8 @@ const linkPerson = () => call('POST', `/api/accounts/${props.account.id}/person`
 
 async function unlinkPerson() {
   const name = plainText(props.account.name)
-  const recordsNote = `关联期间办的事、上报的线索和申报的回避仍记在 ${name} 名下，其间起草的草稿不能再改。请提醒使用人核对，并重新申报回避。`
-  if (!await confirmAction(`账号 ${props.account.userName} 不再关联 ${name} 的档案，随后可以关联另一人。${recordsNote}`, '撤销关联')) return
+  const recordsNote = `关联期间办理的事项、上报的线索和申报的回避仍记在 ${name} 名下，其间起草的草稿无法再修改。请提醒使用人核对，并重新申报回避。`
+  if (!await confirmAction(`账号 ${props.account.userName} 不再关联 ${name} 的档案，随后可关联另一人。${recordsNote}`, '撤销关联')) return
   await perform(() => call('POST', `/api/accounts/${props.account.id}/person`, { personId: null }).then(() => emit('changed')), '已撤销关联')
 }
 
@@ -52,7 +52,7 @@ async function endPost(one: AccountPost) {
 }
 
 async function resetPassword() {
-  if (!await confirmAction(`为 ${plainText(props.account.name)} 生成新的口令条；原口令作废，其全部会话将结束。`, '重设口令')) return
+  if (!await confirmAction(`为 ${plainText(props.account.name)} 生成新的密码条；原密码作废，其全部会话将结束。`, '重设密码')) return
   const slips = await perform(() => call('POST', '/api/accounts/first-passwords', { accountIds: [props.account.id], forgotten: true }))
   if (slips) emit('reset', [...slips])
 }
@@ -68,8 +68,8 @@ async function resetPassword() {
       <el-button v-if="account.joined" size="small" @click="unlinkPerson">撤销关联</el-button>
     </p>
     <FormPage v-else-if="account.loose" v-model="linkForm" name="" :save="linkPerson" :check="now => ({ personId: now.person ? undefined : ['请选择人员'] })"
-      verb="关联人员" next="口令、岗位和办过的事不变。" @saved="emit('changed')" @cancel="emit('changed')">
-      <FormField v-slot="{ id }" field="personId" label="账号使用人" required hint="它没有连到人员档案，收不到派给本人的任务。名录里没有此人的，把他写进人员名单导入即可连上。">
+      verb="关联人员" next="密码、岗位和已办事项不变。" @saved="emit('changed')" @cancel="emit('changed')">
+      <FormField v-slot="{ id }" field="personId" label="账号使用人" required hint="该账号未关联人员档案，无法收到派发给本人的任务。如名录中无此人，将其加入人员名单并导入即可关联。">
         <NamePicker :id="id" v-model="linkForm.person" :find="findPeople" :label="personLabel" :first="account.name" />
       </FormField>
     </FormPage>
@@ -91,13 +91,13 @@ async function resetPassword() {
           {{ plainText(one.organisation) }} · {{ one.divisionName }} ·
           自 {{ dayText(one.since) }}<template v-if="one.until">，至 {{ dayText(one.until) }}</template>
         </span>
-        <b v-if="one.unapproved" class="hint">{{ one.until && one.until < today() ? '没有获得批准' : '待局领导批准，尚未生效' }}</b>
+        <b v-if="one.unapproved" class="hint">{{ one.until && one.until < today() ? '未获得批准' : '待局领导批准，尚未生效' }}</b>
         <button v-if="!one.until || one.until >= today()" type="button" class="as-link" @click="endPost(one)">结束</button>
       </li>
     </ul>
     <div class="acts">
       <el-button @click="togglePostForm">授予岗位</el-button>
-      <el-button @click="resetPassword">重设口令</el-button>
+      <el-button @click="resetPassword">重设密码</el-button>
       <RequestButton :path="`/api/accounts/${account.id}/disabled`" :word="account.disabled ? '启用' : '停用'" secondary
         :title="`${account.disabled ? '启用' : '停用'}账号：${plainText(account.name)}（${account.userName}）`"
         :success="account.disabled ? '账号已启用' : '账号已停用'" :extra-body="{ disabled: !account.disabled }" @done="emit('changed')" />

@@ -47,14 +47,14 @@ const postsOf = (row: Account) => row.posts
 <template>
   <ListPage ref="list" name="accounts" path="/api/accounts" search-for="姓名、账号" :by-division="false"
     :shows="['name', 'userName', 'state', 'factor', 'posts']" :looks="{ posts: { text: postsOf, minWidth: 340 } }"
-    :states="states" :row-title="row => row.name" :empty="{ title: '暂无账号', detail: '点“新建账号”，为工作人员或企业建立账号并授予岗位。' }">
+    :states="states" :row-title="row => row.name" :empty="{ title: '暂无账号', detail: '点击“新建账号”，为工作人员或企业建立账号并授予岗位。' }">
     <template #actions>
       <el-button @click="$router.push('/opening/people')">导入人员名单</el-button>
       <el-button type="primary" @click="isCreateOpen = true">新建账号</el-button>
     </template>
     <template #bulk="{ rows }">
-      <el-button size="small" :disabled="!unusedIds(rows).length" :loading="busy" @click="reissueSlips(rows)">重发口令条 {{ unusedIds(rows).length }} 张</el-button>
-      <span class="hint">只发给尚未设自己口令的人</span>
+      <el-button size="small" :disabled="!unusedIds(rows).length" :loading="busy" @click="reissueSlips(rows)">重发密码条 {{ unusedIds(rows).length }} 张</el-button>
+      <span class="hint">仅发给尚未自行设置密码的人员</span>
     </template>
     <template #cell-userName="{ row }"><span class="code">{{ row.userName }}</span></template>
     <template #cell-state="{ row }"><StateTag v-bind="stateOf(row)" /></template>
@@ -65,7 +65,7 @@ const postsOf = (row: Account) => row.posts
       <FormDrawer v-slot="{ close }" v-model="isCreateOpen" title="新建账号">
         <el-radio-group v-model="isForStaff" aria-label="账号使用人" class="whose">
           <el-radio-button :value="true">本单位人员</el-radio-button>
-          <el-radio-button :value="false">企业、其他机关或者管理员</el-radio-button>
+          <el-radio-button :value="false">企业、其他机关或管理员</el-radio-button>
         </el-radio-group>
         <OpenAccount v-if="isForStaff" @opened="onCreated" @cancel="close" />
         <NewAccount v-else @saved="onCreated()" @cancel="close" />

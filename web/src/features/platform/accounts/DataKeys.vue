@@ -42,21 +42,21 @@ async function rotateKey() {
           <h1>
             数据加密
             <StateTag v-if="!overallCount.finished" word="正在换钥" tone="blue" />
-            <StateTag v-else-if="overallCount.unreadable" word="有数据打不开" tone="bad" />
+            <StateTag v-else-if="overallCount.unreadable" word="有数据无法打开" tone="bad" />
             <StateTag v-else word="已全部加密" tone="good" />
           </h1>
-          <p><b class="figure">{{ percentDone(overallCount) }}%</b> 已用第 {{ newestKey?.number }} 把密钥加密</p>
+          <p><b class="figure">{{ percentDone(overallCount) }}%</b> 已使用第 {{ newestKey?.number }} 把密钥加密</p>
           <p v-if="overallCount.unreadable" class="fault" role="status">
-            {{ overallCount.unreadable }} 项打不开，原样保留。请系统管理员从备份找回密钥文件后再更换一次，并请审计管理员做全面核验。
+            {{ overallCount.unreadable }} 项无法打开，原样保留。请系统管理员从备份找回密钥文件后再次更换，并请审计管理员进行全面核验。
           </p>
           <div v-for="part in data.parts" :key="part.title" class="part">
             <span>{{ part.title }}</span>
             <el-progress :percentage="percentDone(part)" :show-text="false" :stroke-width="8"
               :status="part.unreadable ? 'exception' : part.finished ? 'success' : ''"
               :aria-label="part.title" />
-            <span class="hint">{{ describeProgress(part) }}<span v-if="part.unreadable" class="fault">，{{ part.unreadable }} 项打不开</span></span>
+            <span class="hint">{{ describeProgress(part) }}<span v-if="part.unreadable" class="fault">，{{ part.unreadable }} 项无法打开</span></span>
           </div>
-          <p class="hint">照片、录音录像和上传的文件，原始报文，姓名和单位联系电话不在其中，要靠服务器的磁盘加密保护。</p>
+          <p class="hint">照片、录音录像和上传的文件，原始报文，姓名和单位联系电话不在加密范围内，须依靠服务器的磁盘加密保护。</p>
         </section>
         <aside class="card">
           <h2>密钥</h2>
@@ -65,13 +65,13 @@ async function rotateKey() {
           <ul class="unmarked">
             <li v-for="(key, at) in data.keys" :key="key.number">
               <b>第 {{ key.number }} 把</b>
-              <StateTag v-if="!key.opens" word="打不开" tone="bad" />
+              <StateTag v-if="!key.opens" word="无法打开" tone="bad" />
               <StateTag v-else-if="at === 0" word="在用" tone="good" />
               <StateTag v-else word="只用于读取" tone="paused" />
               <p class="hint">{{ words.CipherSuite[key.suite].word }} · {{ shortText(key.madeAt) }} · {{ plainText(key.madeBy) }}</p>
             </li>
           </ul>
-          <p class="hint">旧密钥一直保留。密钥本身不向任何人显示。</p>
+          <p class="hint">旧密钥长期保留。密钥本身不向任何人显示。</p>
         </aside>
       </div>
     </template>

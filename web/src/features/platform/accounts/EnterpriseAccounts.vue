@@ -31,9 +31,9 @@ const createAccounts = (rows: readonly Firm[]) => call('POST', '/api/enterprise-
 
 const inviteAll = () => issueSlips(async () => {
   const firms = await get('/api/enterprise-accounts', { q: list.value?.filter.q, ...divisions.scope, state: 'none', size: MAX_INVITES })
-  if (firms.total === 0) return void showSuccess('列出的企业都已有账号')
-  const restNote = firms.total > MAX_INVITES ? `一次最多 ${MAX_INVITES} 家，其余 ${firms.total - MAX_INVITES} 家请再点一次。` : ''
-  const question = `为${plainText(firms.items[0]!.name)}${firms.items.length > 1 ? `等 ${firms.items.length} 家企业` : ''}开通账号，随后打印口令条。${restNote}`
+  if (firms.total === 0) return void showSuccess('列出的企业均已有账号')
+  const restNote = firms.total > MAX_INVITES ? `一次最多 ${MAX_INVITES} 家，其余 ${firms.total - MAX_INVITES} 家请再次点击办理。` : ''
+  const question = `为${plainText(firms.items[0]!.name)}${firms.items.length > 1 ? `等 ${firms.items.length} 家企业` : ''}开通账号，随后打印密码条。${restNote}`
   return await confirmAction(question, '邀请') ? createAccounts(firms.items) : undefined
 })
 </script>
@@ -41,8 +41,8 @@ const inviteAll = () => issueSlips(async () => {
 <template>
   <div class="enterprise-accounts">
     <ListPage ref="list" :key="listKey" name="enterprise-accounts" path="/api/enterprise-accounts"
-      :states="tabsOf(words.EnterpriseAccountState)" search-for="企业名称" :empty="{ title: '暂无企业', detail: '监控中心或者监管科室登记、导入污染源后，在这里为企业开通账号。' }">
-      <template #actions><el-button type="primary" :loading="busy" @click="inviteAll">邀请所有没有账号的企业</el-button></template>
+      :states="tabsOf(words.EnterpriseAccountState)" search-for="企业名称" :empty="{ title: '暂无企业', detail: '监控中心或监管科室登记、导入污染源后，在此为企业开通账号。' }">
+      <template #actions><el-button type="primary" :loading="busy" @click="inviteAll">邀请所有无账号的企业</el-button></template>
       <template #bulk="{ rows }">
         <el-button v-if="inState(rows, 'none').length" type="primary" size="small" :loading="busy"
           @click="issueSlips(() => createAccounts(inState(rows, 'none')))">
@@ -50,7 +50,7 @@ const inviteAll = () => issueSlips(async () => {
         </el-button>
         <el-button v-if="inState(rows, 'invited').length" size="small" :disabled="busy"
           @click="issueSlips(() => reissue(inState(rows, 'invited').map(row => row.accountId!)))">
-          重发口令条 {{ inState(rows, 'invited').length }} 张
+          重发密码条 {{ inState(rows, 'invited').length }} 张
         </el-button>
       </template>
     </ListPage>

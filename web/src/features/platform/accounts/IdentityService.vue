@@ -24,12 +24,12 @@ const saveService = (service: Schemas['IdentityProvider'] | null, successText: s
 
 async function setEnabled(enabled: boolean) {
   const { service, trial } = load.data.value!
-  if (enabled && !trial?.subject && !await confirmAction('刚才没有试登录成功。启用后，所有人的登录页都会出现这个按钮。', '仍然启用')) return
+  if (enabled && !trial?.subject && !await confirmAction('试登录未成功。启用后，所有用户的登录页均会显示该按钮。', '仍然启用')) return
   await saveService({ ...service!, enabled }, enabled ? '已启用' : '已停用')
 }
 
 async function remove() {
-  if (await confirmAction('地址和密钥将被清除，大家改用账号和口令登录。', '清除')) await saveService(null, '已清除')
+  if (await confirmAction('地址和密钥将被清除，所有用户改用账号和密码登录。', '清除')) await saveService(null, '已清除')
 }
 </script>
 
@@ -41,12 +41,12 @@ async function remove() {
           <PageTitle />
           <StateTag :word="data.service?.enabled ? '已启用' : data.service ? '未启用' : '未接入'" :tone="data.service?.enabled ? 'good' : 'plain'" />
         </header>
-        <p class="hint">让大家用省、市的政务账号登录。认证服务只证明来的是谁，账号和岗位仍在本系统管理；账号和口令始终可用。</p>
-        <p v-if="data.state.fixedBy"><StateTag word="已固定" tone="blue" /> 由机房人员在服务器上指定（{{ data.state.fixedBy }}），不能在这里修改。</p>
+        <p class="hint">用户可使用省、市政务账号登录。认证服务仅验证身份，账号和岗位仍在本系统管理；账号和密码始终可用。</p>
+        <p v-if="data.state.fixedBy"><StateTag word="已固定" tone="blue" /> 由机房人员在服务器上指定（{{ data.state.fixedBy }}），不能在此修改。</p>
         <p v-else-if="!menu.whole" class="hint">由上级的安全管理员设置。</p>
         <section>
           <h2>1 申请接入</h2>
-          <p>把回调地址交给认证服务的提供方，向对方索取接入说明：<br><code>{{ data.service?.site || origin }}/api/session/outside/back</code></p>
+          <p>将回调地址交给认证服务的提供方，向对方索取接入说明：<br><code>{{ data.service?.site || origin }}/api/session/outside/back</code></p>
         </section>
         <section>
           <h2>2 填写设置</h2>
@@ -55,7 +55,7 @@ async function remove() {
             <p v-if="data.state.unreadable"><StateTag word="需重新设置" tone="bad" /> 保存的密钥无法解密，请重新填写。</p>
             <p v-else-if="data.state.changedAt" class="hint">{{ plainText(data.state.changedBy ?? '') }} {{ shortText(data.state.changedAt) }} 设置</p>
           </div>
-          <p v-else>照接入说明填写。保存后还不会出现在登录页。</p>
+          <p v-else>请按接入说明填写。保存后暂不显示在登录页。</p>
           <div v-if="menu.whole && !data.state.fixedBy">
             <el-button :type="data.service ? 'default' : 'primary'" @click="isFormOpen = true">{{ data.service ? '修改' : '填写' }}</el-button>
             <el-button v-if="data.service" @click="remove">清除</el-button>
@@ -63,11 +63,11 @@ async function remove() {
         </section>
         <section>
           <h2>3 试登录</h2>
-          <p v-if="data.trial?.fault" role="status"><StateTag word="没有通过" tone="bad" /> {{ plainText(data.trial.fault) }}</p>
+          <p v-if="data.trial?.fault" role="status"><StateTag word="未通过" tone="bad" /> {{ plainText(data.trial.fault) }}</p>
           <p v-else-if="data.trial" role="status">
-            <StateTag word="通过" tone="good" /> 认出了“{{ plainText(data.trial.name ?? '') }}”，标识是 <code>{{ data.trial.subject }}</code>。请确认这个标识只属于您一人。
+            <StateTag word="通过" tone="good" /> 已识别“{{ plainText(data.trial.name ?? '') }}”，标识为 <code>{{ data.trial.subject }}</code>。请确认该标识只属于您一人。
           </p>
-          <p v-else>用您自己的政务账号试一次，结果显示在这里。不会绑定，也不会退出本系统。</p>
+          <p v-else>请使用本人的政务账号试登录，结果在此显示。不会绑定，也不会退出本系统。</p>
           <p v-if="data.service?.site && data.service.site !== origin" class="hint">请从 <code>{{ data.service.site }}</code> 登录后再试。</p>
           <div v-else-if="data.service">
             <el-button tag="a" href="/api/identity-service/trial" :type="data.service.enabled || data.trial ? 'default' : 'primary'">试登录</el-button>
@@ -75,7 +75,7 @@ async function remove() {
         </section>
         <section>
           <h2>4 启用</h2>
-          <p>启用后登录页多一个按钮。每人第一次用它时，再输一次本系统的账号和口令，即完成绑定。<template v-if="data.service">已绑定 {{ data.bound }} 个账号。</template></p>
+          <p>启用后，登录页将增加一个按钮。用户首次使用时，再输入一次本系统的账号和密码即完成绑定。<template v-if="data.service">已绑定 {{ data.bound }} 个账号。</template></p>
           <div v-if="data.service && menu.whole && !data.state.fixedBy">
             <el-button v-if="data.service.enabled" @click="setEnabled(false)">停用</el-button>
             <el-button v-else :type="data.trial?.subject ? 'primary' : 'default'" @click="setEnabled(true)">启用</el-button>

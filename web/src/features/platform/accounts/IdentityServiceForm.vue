@@ -34,7 +34,7 @@ async function save() {
 
 <template>
   <ActionDialog v-model="form" v-model:open="open" title="统一身份认证" verb="保存" next="保存后请试登录。" wide :save="save" @done="emit('done')">
-    <el-checkbox v-if="asksRebind" v-model="rebind">确定更换，大家重新绑定</el-checkbox>
+    <el-checkbox v-if="asksRebind" v-model="rebind">确定更换，所有用户重新绑定</el-checkbox>
     <FormField field="protocol" label="协议">
       <el-radio-group v-model="form.protocol" aria-label="协议" :options="optionsOf(words.IdentityProtocol)" />
     </FormField>
@@ -42,12 +42,12 @@ async function save() {
       <FormField v-slot="{ id }" field="name" label="按钮上的名称" required><el-input :id="id" v-model="form.name" maxlength="20" /></FormField>
       <FormField v-slot="{ id }" field="site" label="本系统的地址" required><el-input :id="id" v-model="form.site" /></FormField>
       <FormField v-slot="{ id }" class="whole" field="address" :label="isOauth ? '授权地址' : '服务地址'" required>
-        <el-input :id="id" v-model="form.address" :placeholder="isOauth ? '通常以 /authorize 结尾' : isCas ? '登录页的地址，通常以 /cas/login 结尾' : '接入说明里的 issuer'" />
+        <el-input :id="id" v-model="form.address" :placeholder="isOauth ? '通常以 /authorize 结尾' : isCas ? '登录页的地址，通常以 /cas/login 结尾' : '接入说明中的 issuer'" />
       </FormField>
       <template v-if="!isCas">
         <FormField v-slot="{ id }" field="clientId" label="应用编号" required><el-input :id="id" v-model="form.clientId" autocomplete="off" /></FormField>
         <FormField v-slot="{ id }" field="secret" label="应用密钥">
-          <el-input :id="id" v-model="form.secret" type="password" autocomplete="new-password" :placeholder="now.hasSecret ? '已保存，不填则不变' : ''" />
+          <el-input :id="id" v-model="form.secret" type="password" autocomplete="new-password" :placeholder="now.hasSecret ? '已保存，留空表示不修改' : ''" />
         </FormField>
       </template>
       <template v-if="isOauth">
@@ -56,24 +56,24 @@ async function save() {
           <el-select :id="id" v-model="form.exchange" :options="optionsOf(words.TokenExchange)" />
         </FormField>
         <FormField v-slot="{ id }" field="userAddress" label="用户信息地址" required><el-input :id="id" v-model="form.userAddress" /></FormField>
-        <FormField v-slot="{ id }" field="tokenPlace" label="取用户信息的方式">
+        <FormField v-slot="{ id }" field="tokenPlace" label="获取用户信息的方式">
           <el-select :id="id" v-model="form.tokenPlace" :options="optionsOf(words.TokenPlace)" />
         </FormField>
       </template>
       <template v-if="isOauth || isCas">
-        <FormField v-slot="{ id }" field="subjectField" label="标识字段" :required="isOauth" hint="每人不同，本人不能改；不要用姓名、手机号或身份证号。">
-          <el-input :id="id" v-model="form.subjectField" :placeholder="isOauth ? '例如 data.userId' : '不填则用对方的登录名'" />
+        <FormField v-slot="{ id }" field="subjectField" label="标识字段" :required="isOauth" hint="须每人唯一且本人无法修改；请勿使用姓名、手机号或身份证号。">
+          <el-input :id="id" v-model="form.subjectField" :placeholder="isOauth ? '例如 data.userId' : '默认使用对方的登录名'" />
         </FormField>
-        <FormField v-slot="{ id }" field="nameField" label="姓名字段" hint="只用来显示，可以不填。"><el-input :id="id" v-model="form.nameField" /></FormField>
+        <FormField v-slot="{ id }" field="nameField" label="姓名字段" hint="仅用于显示，选填。"><el-input :id="id" v-model="form.nameField" /></FormField>
       </template>
       <template v-if="isOauth">
-        <FormField v-slot="{ id }" field="scope" label="授权范围"><el-input :id="id" v-model="form.scope" placeholder="接入说明里的 scope，没有则不填" /></FormField>
+        <FormField v-slot="{ id }" field="scope" label="授权范围"><el-input :id="id" v-model="form.scope" placeholder="接入说明中的 scope，如无可不填" /></FormField>
         <FormField v-slot="{ id }" field="parameters" label="编号和密钥的参数名">
           <div class="pairs"><el-input :id="id" v-model="form.clientIdParameter" /><el-input v-model="form.secretParameter" aria-label="密钥的参数名" /></div>
         </FormField>
-        <el-checkbox v-model="form.pkce" class="whole">校验授权码（PKCE），对方不接受时才取消</el-checkbox>
+        <el-checkbox v-model="form.pkce" class="whole">校验授权码（PKCE），仅在对方不支持时取消</el-checkbox>
       </template>
-      <el-checkbox v-if="usesHttp && (isOauth || isCas)" v-model="form.plainHttp" class="whole">允许不加密的地址（只限内网；能截听线路的人可以冒名登录）</el-checkbox>
+      <el-checkbox v-if="usesHttp && (isOauth || isCas)" v-model="form.plainHttp" class="whole">允许不加密的地址（仅限内网；线路被窃听时他人可冒名登录）</el-checkbox>
     </div>
   </ActionDialog>
 </template>

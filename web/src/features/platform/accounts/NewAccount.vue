@@ -29,7 +29,7 @@ const save = () => call('POST', '/api/accounts', {
   <FormPage v-model="model" name="" :save="save" :check="check" verb="新建账号" next="本人首次登录后可使用此岗位。" @saved="emit('saved')" @cancel="emit('cancel')">
     <FormField v-slot="{ id }" field="name" label="姓名" required><el-input :id="id" v-model="model.name" /></FormField>
     <FormField v-slot="{ id }" field="userName" label="账号" required><el-input :id="id" v-model="model.userName" autocomplete="off" /></FormField>
-    <FormField v-slot="{ id }" field="password" label="初始口令" required hint="须符合登录策略的口令规则。本人首次登录时须改成自己的口令。">
+    <FormField v-slot="{ id }" field="password" label="初始密码" required hint="须符合登录策略的密码规则。本人首次登录时须修改密码。">
       <el-input :id="id" v-model="model.password" type="password" show-password autocomplete="new-password" />
     </FormField>
     <PostFields v-model="model.post" prefix="post." :roles="outsideRoles" />

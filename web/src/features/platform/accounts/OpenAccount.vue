@@ -28,20 +28,20 @@ const linkAccount = (account: string) => perform(async () => {
 </script>
 
 <template>
-  <FormPage v-model="model" name="" :save="save" :check="check" verb="开通账号" next="随后显示初始口令，只显示一次。" @cancel="emit('cancel')">
-    <FormField v-if="!person" v-slot="{ id }" field="personId" label="人员" required hint="名录里没有的，先到“人员名录”新增，或者导入人员名单。">
+  <FormPage v-model="model" name="" :save="save" :check="check" verb="开通账号" next="随后显示初始密码，仅显示一次。" @cancel="emit('cancel')">
+    <FormField v-if="!person" v-slot="{ id }" field="personId" label="人员" required hint="如名录中无此人，请先到“人员名录”新增，或导入人员名单。">
       <NamePicker :id="id" v-model="model.person" :find="findPeople" :label="personLabel" />
     </FormField>
-    <p v-if="load.data.value?.userName" class="caution">此人已有账号 {{ load.data.value.userName }}，不用再开通。</p>
+    <p v-if="load.data.value?.userName" class="caution">此人已有账号 {{ load.data.value.userName }}，无需再开通。</p>
     <p v-for="one in load.data.value?.userName ? [] : load.data.value?.namesakes" :key="one.id" class="caution">
-      已有同名账号 {{ one.userName }}，尚未关联档案。<el-button size="small" @click="linkAccount(one.id)">是此人的，关联它</el-button>
+      已有同名账号 {{ one.userName }}，尚未关联档案。<el-button size="small" @click="linkAccount(one.id)">确认为此人并关联</el-button>
     </p>
-    <FormField field="roles" label="岗位" required hint="在本人所在的单位任职，可以多选；三种管理员不能兼任其他岗位。">
+    <FormField field="roles" label="岗位" required hint="在本人所在的单位任职，可多选；三种管理员不能兼任其他岗位。">
       <el-checkbox-group v-model="model.roles" aria-label="岗位">
         <el-checkbox v-for="role in staffRoles" :key="role" :value="role">{{ roleWords[role] }}</el-checkbox>
       </el-checkbox-group>
     </FormField>
-    <FormField v-slot="{ id }" field="userName" label="登录名" hint="不填的按姓名的拼音首字母生成。">
+    <FormField v-slot="{ id }" field="userName" label="登录名" hint="如不填，按姓名拼音首字母生成。">
       <el-input :id="id" v-model="model.userName" autocomplete="off" maxlength="50" :placeholder="load.data.value?.proposed" />
     </FormField>
   </FormPage>

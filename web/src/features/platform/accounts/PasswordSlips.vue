@@ -24,28 +24,28 @@ function print() {
 }
 
 async function close() {
-  if (printed.value || await confirmAction('口令条尚未打印，关闭后不能再看到。需要时可到“账号与岗位”重发。', '关闭')) slips.value = []
+  if (printed.value || await confirmAction('密码条尚未打印，关闭后无法再次查看。需要时可到“账号与岗位”重发。', '关闭')) slips.value = []
 }
 </script>
 
 <template>
-  <el-dialog :model-value="slips.length > 0" :title="`初始口令条 ${slips.length} 张`" width="min(900px, 94vw)" top="5vh" append-to-body destroy-on-close
+  <el-dialog :model-value="slips.length > 0" :title="`初始密码条 ${slips.length} 张`" width="min(900px, 94vw)" top="5vh" append-to-body destroy-on-close
     modal-class="slips-dialog" :close-on-click-modal="false" :before-close="close">
-    <p class="no-print stressed caution gap-below">口令只显示这一次。请打印，沿虚线剪开，交给本人。</p>
+    <p class="no-print stressed caution gap-below">密码仅显示一次。请打印，沿虚线剪开，交给本人。</p>
     <ul class="slips print-whole unmarked">
       <li v-for="slip in slips" :key="slip.accountId" class="keep">
         <b>{{ plainText(slip.name) }}</b>
         <span class="hint">{{ [slip.unit === slip.name ? '' : slip.unit, slip.posts.join('、')].filter(Boolean).map(plainText).join(' · ') }}</span>
         <dl>
-          <dt>网址</dt><dd>{{ (slip.address ?? address) || '请向生态环境部门询问' }}</dd>
+          <dt>网址</dt><dd>{{ (slip.address ?? address) || '请向生态环境部门咨询' }}</dd>
           <dt>账号</dt><dd class="typed" data-slip="account">{{ slip.userName }}</dd>
-          <dt>初始口令</dt><dd class="typed" data-slip="password">{{ slip.password }}</dd>
+          <dt>初始密码</dt><dd class="typed" data-slip="password">{{ slip.password }}</dd>
         </dl>
-        <span class="hint">口令区分大小写，短横线也要输入。首次登录须改成自己的口令，然后请销毁此条。</span>
+        <span class="hint">密码区分大小写，短横线也须输入。首次登录须修改密码，修改后请销毁本密码条。</span>
       </li>
     </ul>
     <template #footer>
-      <el-button type="primary" @click="print">打印口令条</el-button>
+      <el-button type="primary" @click="print">打印密码条</el-button>
       <el-button @click="close">完成</el-button>
     </template>
   </el-dialog>

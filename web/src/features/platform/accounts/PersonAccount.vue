@@ -26,7 +26,7 @@ function onOpened(slip?: Schemas['PasswordSlip']) {
     <RouterLink :to="{ path: '/accounts', query: { q: load.data.value.userName } }" translate="no">{{ load.data.value.userName }}</RouterLink>
     （{{ load.data.value.disabled ? '已停用' : plainText(load.data.value.posts.join('、')) || '无岗位' }}）
   </span>
-  <span v-else-if="load.data.value">暂无账号，收不到任务。<el-button type="primary" size="small" class="no-print" @click="isFormOpen = true">开通账号</el-button></span>
+  <span v-else-if="load.data.value">暂无账号，无法接收任务。<el-button type="primary" size="small" class="no-print" @click="isFormOpen = true">开通账号</el-button></span>
   <span v-else class="hint">{{ load.problem.value?.title ?? '正在查询' }}</span>
   <FormDrawer v-slot="{ close }" v-model="isFormOpen" title="开通账号"><OpenAccount :person="person" @opened="onOpened" @cancel="close" /></FormDrawer>
   <PasswordSlips v-model="slips" />

@@ -20,7 +20,7 @@ function prefillTitle(role: Role) {
 </script>
 
 <template>
-  <FormField v-slot="{ id }" :field="`${prefix}role`" label="角色" required hint="系统、安全、审计管理员不能兼任其他角色；局领导允许兼任的，每个岗位经其批准后生效。">
+  <FormField v-slot="{ id }" :field="`${prefix}role`" label="角色" required hint="系统、安全、审计管理员不能兼任其他角色；如局领导允许兼任，每个岗位经其批准后生效。">
     <el-select :id="id" v-model="post.role" placeholder="请选择" @change="prefillTitle">
       <el-option v-for="role in roles" :key="role" :value="role" :label="roleWords[role]" />
     </el-select>
@@ -30,7 +30,7 @@ function prefillTitle(role: Role) {
     <NamePicker :id="id" v-model="post.firm" :find="findFirms" :label="firm => `${firm.name}（${firm.divisionName}）`" />
   </FormField>
   <FormField v-else-if="post.role === 'thirdParty'" v-slot="{ id }" :field="`${prefix}organisation`" label="所属机构" required
-    hint="这个账号只能上报问题，只能看到本机构上报的。">
+    hint="该账号仅可上报问题和查看本机构上报的问题。">
     <el-select :id="id" v-model="post.organisation" filterable placeholder="选择已登记的第三方机构">
       <el-option v-for="one in thirdParties.data.value" :key="one.id" :value="one.name" :label="one.name" :disabled="one.barred" />
     </el-select>
@@ -41,10 +41,10 @@ function prefillTitle(role: Role) {
     </el-select>
   </FormField>
   <FormField v-if="!isOfEnterprise(post.role)" v-slot="{ id }" :field="`${prefix}division`" label="管辖范围" required
-    :hint="post.role === 'guestOfficer' ? '选他来检查的地区。他只在受邀的行动期间看到自己的点位。' : '能看到该地区及其下级的数据。'">
+    :hint="post.role === 'guestOfficer' ? '请选择其前来检查的地区。该人员仅在受邀行动期间可查看本人的点位。' : '可查看该地区及其下级的数据。'">
     <DivisionSelect :id="id" v-model="post.division" above />
   </FormField>
-  <FormField :field="`${prefix}until`" label="代理期间" hint="代休假、出差的人办事的填写：期间收到这个岗位的待办，到期自动结束。运维人员填合同期。">
+  <FormField :field="`${prefix}until`" label="代理期间" hint="代理休假、出差人员时填写：期间收到该岗位的待办，到期自动结束。运维人员填写合同期。">
     <el-date-picker v-model="post.days" type="daterange" value-format="YYYY-MM-DD" start-placeholder="第一天" end-placeholder="最后一天" />
   </FormField>
 </template>

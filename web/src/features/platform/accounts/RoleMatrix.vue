@@ -30,13 +30,13 @@ function showRole(column: Schemas['RoleMatrixColumn']) {
         <header class="in-row-wide gap-below">
           <PageTitle />
           <el-input v-model="searchText" clearable placeholder="权限，例如：立案" aria-label="搜索权限" class="no-print" />
-          <p class="hint">系统就按这张表放行，表不能修改。岗位决定角色和辖区；同一案件的承办、审核和决定另须由不同的人办理。</p>
+          <p class="hint">系统按本表授权，本表不可修改。岗位决定角色和辖区；同一案件的承办、审核和决定另须由不同人员办理。</p>
         </header>
         <div class="scroll print-whole" tabindex="0" role="region" aria-label="角色和权限对照表">
           <table>
             <thead>
               <tr>
-                <td class="hint">点角色的名称，看它的全部权限{{ data.roles[0]!.posts === null ? '' : '和任职的人；数字是在任的岗位数' }}</td>
+                <td class="hint">点击角色名称，查看其全部权限{{ data.roles[0]!.posts === null ? '' : '和任职人员；数字为在任岗位数' }}</td>
                 <th v-for="column in data.roles" :key="column.role" scope="col">
                   <button type="button" class="as-link" @click="showRole(column)">{{ roleWords[column.role] }}</button>
                   <small v-if="column.posts !== null">{{ column.posts }}</small>
@@ -51,7 +51,7 @@ function showRole(column: Schemas['RoleMatrixColumn']) {
               </tr>
             </tbody>
           </table>
-          <p v-if="!groups.length" class="hint">没有这样的权限，请换一个词。</p>
+          <p v-if="!groups.length" class="hint">未找到该权限，请更换关键词。</p>
         </div>
       </div>
     </template>

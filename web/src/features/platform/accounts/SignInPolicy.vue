@@ -33,7 +33,7 @@ const save = (policy: Policy) => perform(async () => {
 }, '登录策略已生效')
 
 async function applyLevelThree() {
-  const text = '不达标的各项改为等级保护三级的要求，更严的不变，立即生效。须用而还没有动态码的人（包括您），下一步操作前须先用手机设置；请先通知他们，并核对办公网。'
+  const text = '不达标的各项改为等级保护三级的要求，更严格的设置保持不变，立即生效。须使用但尚未设置动态码的人员（包括您），下一步操作前须先用手机设置；请先通知相关人员，并核对办公网。'
   if (await confirmAction(text, '设为三级')) await save(load.data.value!.levelThree)
 }
 </script>
@@ -45,7 +45,7 @@ async function applyLevelThree() {
         <form class="card" @submit.prevent="save(model)">
           <header class="in-row-wide">
             <PageTitle />
-            <span class="hint grow">{{ hasChanges ? '有未保存的修改' : '对整个系统有效，每次修改都记入审计' }}</span>
+            <span class="hint grow">{{ hasChanges ? '有未保存的修改' : '对整个系统有效，每次修改均记入审计' }}</span>
             <el-button v-if="hasChanges" @click="resetForm">还原</el-button>
             <el-button type="primary" native-type="submit" :disabled="!hasChanges">保存</el-button>
           </header>
@@ -70,7 +70,7 @@ async function applyLevelThree() {
               </span>
               <span class="hint">
                 <StateTag v-if="findUnmet(one.key)" word="低于三级" tone="near" />
-                {{ one.key === 'officeNetworks' ? `地址或网段，用逗号分开；您现在的地址是 ${data.address}` : one.hint }}
+                {{ one.key === 'officeNetworks' ? `地址或网段，用逗号分隔；您当前的地址为 ${data.address}` : one.hint }}
               </span>
             </div>
           </section>
@@ -87,7 +87,7 @@ async function applyLevelThree() {
               <p class="hint">现为 {{ check.now }}，应为 {{ check.wanted }}</p>
             </li>
           </ul>
-          <p class="hint">这里只核对与登录有关的部分，不能代替测评。</p>
+          <p class="hint">此处仅核对与登录有关的部分，不能代替测评。</p>
         </aside>
       </div>
     </template>

@@ -25,12 +25,12 @@ async function approve(id: string) {
 }
 
 async function refuse(id: string) {
-  await perform(() => call('POST', `/api/small-office/posts/${id}/refuse`), '没有批准')
+  await perform(() => call('POST', `/api/small-office/posts/${id}/refuse`), '未批准')
   await load.reload()
 }
 
 async function setSmallOffice(small: boolean) {
-  const text = small ? '管理员可以申请其他岗位，每个岗位经您批准后生效。这不符合等级保护三级的三员分立。' : '此后管理员不能再兼任其他岗位。'
+  const text = small ? '管理员可申请其他岗位，每个岗位经您批准后生效。这不符合等级保护三级的三员分立。' : '此后管理员不能再兼任其他岗位。'
   if (!await confirmAction(text, small ? '允许兼任' : '不再允许')) return
   await perform(() => call('PUT', '/api/small-office', { small }), '已登记')
   await Promise.all([load.reload(), choices.load()])
@@ -41,7 +41,7 @@ async function setSmallOffice(small: boolean) {
   <LoadState :load="load">
     <template #default="{ data }">
       <div class="small-office">
-        <h1>{{ data.waiting.length ? `${data.waiting.length} 个岗位等您批准` : data.small ? '本局允许管理员兼任' : '本局三员分立，管理员不兼任' }}</h1>
+        <h1>{{ data.waiting.length ? `${data.waiting.length} 个岗位待您批准` : data.small ? '本局允许管理员兼任' : '本局三员分立，管理员不兼任' }}</h1>
         <section v-for="one in data.waiting" :key="one.id" class="card line in-row">
           <div>
             <h2>{{ plainText(one.name) }}（{{ plainText(one.userName) }}）担任{{ roleWords[one.role] }}</h2>
@@ -55,14 +55,14 @@ async function setSmallOffice(small: boolean) {
           <h2>现任管理员 <RouterLink to="/small-office/acts">查看管理员的操作 ›</RouterLink></h2>
           <div v-for="one in data.administrators" :key="one.accountId" class="line in-row">
             <div><b>{{ plainText(one.name) }}</b>（{{ plainText(one.userName) }}）<span class="hint">{{ one.posts.map(plainText).join('、') }}</span></div>
-            <RequestButton :path="`/api/small-office/administrators/${one.accountId}/restore`" word="重设口令和动态码" size="small"
-              next="用于忘记口令或者丢了手机。原口令、动态码和全部会话作废，随后打印新的口令条。" @done="onRestored" />
+            <RequestButton :path="`/api/small-office/administrators/${one.accountId}/restore`" word="重设密码和动态码" size="small"
+              next="用于忘记密码或手机遗失。原密码、动态码和全部会话作废，随后打印新的密码条。" @done="onRestored" />
           </div>
         </section>
         <section class="card line in-row">
           <div>
-            <h2>人手不够时的安排</h2>
-            <p>允许兼任后，一人可以同时做系统、安全、审计管理员，也可以办案；每个兼任的岗位都须经局领导批准。局领导本人不能做管理员。</p>
+            <h2>人员不足时的安排</h2>
+            <p>允许兼任后，一人可同时担任系统、安全、审计管理员，也可办案；每个兼任的岗位均须经局领导批准。局领导本人不得担任管理员。</p>
           </div>
           <el-button @click="setSmallOffice(!data.small)">{{ data.small ? '不再允许兼任' : '允许兼任' }}</el-button>
         </section>

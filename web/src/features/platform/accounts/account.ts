@@ -50,6 +50,6 @@ export const personLabel = (one: Schemas['ListPeopleRow']) => `${one.name}（${o
 
 /** Issues new initial passwords for accounts whose slips were lost; returns undefined if the user cancels. */
 export const reissue = async (accountIds: string[]) =>
-  await confirmAction(`为 ${accountIds.length} 个账号生成新的初始口令，原来的口令条作废。`, '重发')
+  await confirmAction(`为 ${accountIds.length} 个账号生成新的初始密码，原密码条作废。`, '重发')
     ? call('POST', '/api/accounts/first-passwords', { accountIds, forgotten: false })
     : undefined

@@ -24,13 +24,13 @@ const overrides = {
 </script>
 
 <template>
-  <RequestButton path="/api/api-keys" word="签发密钥" title="签发接口密钥" verb="签发" next="权限和数据范围签发后不能再改。密钥由系统管理员领取后交给对方。" wide
+  <RequestButton path="/api/api-keys" word="签发密钥" title="签发接口密钥" verb="签发" next="权限和数据范围签发后无法修改。密钥由系统管理员领取后交给对方。" wide
     :own="fields" :overrides="overrides" :more="keepOffered"
     :initial="() => ({ division: session.post?.division, lastDay: today(365), perMinute: 600, perDay: 100_000 })"
     @open="allowsWrites = false">
     <template #duties="{ values }">
       <el-radio-group v-model="allowsWrites" aria-label="是否只读">
-        <el-radio-button :value="false">只读</el-radio-button><el-radio-button :value="true">也可以报送数据</el-radio-button>
+        <el-radio-button :value="false">只读</el-radio-button><el-radio-button :value="true">也可报送数据</el-radio-button>
       </el-radio-group>
       <el-checkbox-group v-model="values.duties as string[]" class="rights" aria-label="权限">
         <el-checkbox v-for="right in offeredRights" :key="right.duty" :value="right.duty">{{ right.words }}</el-checkbox>

@@ -13,7 +13,7 @@ const rightsText = (row: RowOf<'/api/api-keys'>) => `${row.readOnly ? '只读' :
 <template>
   <ListPage name="api-keys" path="/api/api-keys" search-for="系统、联系人、尾号" :row-path="row => `/api-keys/${row.id}`"
     :looks="{ duties: { text: rightsText }, division: { text: row => divisions.nameOf(row.division) ?? '全部' } }"
-    :empty="{ title: '暂无接口密钥', detail: '其他系统要读取或报送数据的，由安全管理员签发、系统管理员领取：只给它需要的权限和地区，它的操作以自己的名称记入审计。' }">
+    :empty="{ title: '暂无接口密钥', detail: '如其他系统需读取或报送数据，由安全管理员签发、系统管理员领取：仅授予所需的权限和地区，其操作以该系统的名称记入审计。' }">
     <template #actions="{ reload }"><IssueKey v-if="session.may('managePeople')" @done="reload" /></template>
   </ListPage>
 </template>

@@ -20,14 +20,14 @@ const barStyle = (calls: number) => ({ height: calls ? `max(2px, ${100 * calls /
     <h3>近30天的调用</h3>
     <LoadState :load="load">
       <template #default="{ data }">
-        <p v-if="!data.lastAt" class="hint">对方尚未用过这个密钥。</p>
+        <p v-if="!data.lastAt" class="hint">对方尚未使用该密钥。</p>
         <template v-else>
           <p>今天 <b class="figure">{{ numberText(latestDay.served) }}</b> / {{ numberText(perDay) }} 次<span
             class="hint">　最近一次 {{ shortText(data.lastAt) }}</span></p>
           <p class="hint legend">
             <i class="served" />受理 {{ totalText('served') }}<i class="refused" />拒绝 {{ totalText('refused') }}<span>最多一天 {{ numberText(maxCalls) }} 次</span>
           </p>
-          <div class="bars" role="img" :aria-label="`柱状图：近30天受理 ${totalText('served')} 次，拒绝 ${totalText('refused')} 次`">
+          <div class="bars" role="img" :aria-label="`柱状图：近 30 天受理 ${totalText('served')} 次，拒绝 ${totalText('refused')} 次`">
             <div v-for="(day, at) in days" :key="day.day" :title="`${day.day} 受理 ${day.served} 次，拒绝 ${day.refused} 次`">
               <i class="refused" :style="barStyle(day.refused)" /><i class="served" :style="barStyle(day.served)" />
               <small v-if="at % 7 === 1">{{ day.day.slice(5) }}</small>

@@ -11,9 +11,9 @@ const copy = () => copyText(secret.value)
 <template>
   <el-dialog :model-value="secret !== ''" title="请保存密钥" width="min(680px, 94vw)" append-to-body :close-on-click-modal="false" :close-on-press-escape="false"
     :show-close="false">
-    <p>密钥只显示这一次，丢了只能轮换。请用安全的途径交给对方，不要发在群里。</p>
+    <p>密钥仅显示一次，遗失后只能轮换。请通过安全途径交给对方，请勿发到聊天群。</p>
     <code class="secret">{{ secret }}</code>
-    <slot><p class="hint">对方这样试一次：<code>{{ example }}</code></p></slot>
+    <slot><p class="hint">对方可按以下方式测试：<code>{{ example }}</code></p></slot>
     <template #footer><el-button @click="copy">复制</el-button><el-button type="primary" @click="secret = ''">已保存</el-button></template>
   </el-dialog>
 </template>

@@ -17,7 +17,7 @@ const parseMaterials = (sent?: string | null) => JSON.parse(sent ?? '[]') as { �
       <p v-for="(one, at) in parseMaterials(data.sent)" :key="at" class="text"><b>{{ plainText(one.名称) }}：</b>{{ plainText(one.内容) || '无' }}</p>
       <h3>收到的内容（未经核对）</h3>
       <p class="text">{{ plainText(data.received ?? '无') }}</p>
-      <details><summary>系统给模型的要求</summary><p class="text">{{ data.instruction }}</p></details>
+      <details><summary>系统发给模型的指令</summary><p class="text">{{ data.instruction }}</p></details>
     </template>
   </LoadState>
 </template>

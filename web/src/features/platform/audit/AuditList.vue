@@ -36,7 +36,7 @@ function narrowFilter(criteria: Record<string, string>, close: () => void) {
   <ListPage ref="list" name="audit" path="/api/audit" row-key="position" :columns="columns" sort="-position" :by-division="false"
     :states="[{ key: 'done', word: '成功' }, { key: 'refused', word: '拒绝' }]" search-for="人员、事项、对象编号" :row-title="row => row.title"
     :initial="{ days: '30' }" :behind="['from', 'objectId', 'kind']"
-    :empty="{ title: '近30天没有审计记录', detail: '每一次改动和每一次被拒绝的操作都会记在这里，只能查阅，不能修改。' }">
+    :empty="{ title: '近30天无审计记录', detail: '每次改动和被拒绝的操作均在此记录，仅可查阅，不可修改。' }">
     <template #filters="{ filter }">
       <el-input v-model="filter.person" clearable placeholder="人员" aria-label="人员" class="short" />
       <el-select v-model="filter.objectType" clearable filterable placeholder="对象种类" aria-label="对象种类" :options="optionsOf(kinds)" />
@@ -61,8 +61,8 @@ function narrowFilter(criteria: Record<string, string>, close: () => void) {
         <dt>理由</dt><dd>{{ plainText(row.reason ?? '') || '无' }}</dd>
       </dl>
       <p class="gap-above">
-        <el-button @click="narrowFilter({ objectId: row.objectId }, close)">这个对象的全部记录</el-button>
-        <el-button @click="narrowFilter({ person: row.person }, close)">这个人的记录</el-button>
+        <el-button @click="narrowFilter({ objectId: row.objectId }, close)">该对象的全部记录</el-button>
+        <el-button @click="narrowFilter({ person: row.person }, close)">该人员的记录</el-button>
         <el-button @click="narrowFilter({ kind: row.kind }, close)">同一种操作</el-button>
       </p>
     </template>

@@ -83,15 +83,15 @@ async function submit(returnPath: string) {
 <template>
   <LoadState :load="load">
     <template #default="{ data }">
-      <EmptyState v-if="!data.thing || !(data.corrects || data.withdraws)" kind="empty" :title="data.withdrawn ? '该事项已经撤回' : '该事项不能在此更正'"
-        :detail="data.advice.join('') || '它不由您的岗位登记，或者不在您的管辖范围内。'" />
+      <EmptyState v-if="!data.thing || !(data.corrects || data.withdraws)" kind="empty" :title="data.withdrawn ? '该事项已撤回' : '该事项不能在此更正'"
+        :detail="data.advice.join('') || '该事项不由您的岗位登记，或不在您的管辖范围内。'" />
       <div v-else class="correct">
         <header class="in-row to-ends whole-row">
           <div>
             <h1>{{ purposeLabel }}{{ changedLabels || data.thing.kind }}</h1>
             <p class="hint"><RouterLink :to="data.thing.path">{{ plainText(data.thing.title) }}</RouterLink> · {{ data.thing.state }}</p>
           </div>
-          <el-radio-group v-if="data.corrects && data.withdraws" v-model="purpose" aria-label="更正还是撤回">
+          <el-radio-group v-if="data.corrects && data.withdraws" v-model="purpose" aria-label="处理方式">
             <el-radio-button value="correct">更正内容</el-radio-button><el-radio-button value="withdraw">整件撤回</el-radio-button>
           </el-radio-group>
         </header>
@@ -101,7 +101,7 @@ async function submit(returnPath: string) {
             <small v-if="wish.values.length">改 {{ wish.values.length }} 项{{ impliedChanges.length ? `，带出 ${impliedChanges.length} 项` : '' }}</small>
           </h2>
           <p v-if="purpose === 'withdraw'" class="body">
-            整个{{ data.thing.kind }}：{{ plainText(data.thing.title) }}。撤回用于本不该登记的，比如重复登记；撤回后不能恢复，可以重新登记。
+            整个{{ data.thing.kind }}：{{ plainText(data.thing.title) }}。撤回用于不应登记的情形，如重复登记；撤回后无法恢复，可重新登记。
           </p>
           <template v-else>
             <ChangeTable v-if="rows.length" v-slot="{ row }" :rows="rows"
@@ -110,7 +110,7 @@ async function submit(returnPath: string) {
               <RequestInput :id="`correct-${row.key}`" v-model="values[row.key]" v-bind="inputOf(fieldOf(row.key))" />
             </ChangeTable>
             <p v-for="(group, at) in groups" :key="group.of" class="body chips" :class="{ grouped: group.of }" role="group" :aria-label="group.of || undefined">
-              <span v-if="at === 0" class="hint">{{ rows.length ? `其余 ${otherFields.length} 项不变，还要改的请点：` : '请点要改的一项：' }}</span>
+              <span v-if="at === 0" class="hint">{{ rows.length ? `其余 ${otherFields.length} 项不变，如需修改请点击：` : '请点击需修改的项目：' }}</span>
               <b v-if="group.of">{{ plainText(group.of) }}</b>
               <button v-for="field in group.fields" :key="field.key" type="button" :title="plainText(field.shown)" @click="open(field)">
                 {{ shortLabel(field) }}
@@ -127,32 +127,32 @@ async function submit(returnPath: string) {
               </button>
             </p>
             <el-input id="correction-reason" v-model="reason" type="textarea" :rows="4" :maxlength="500" aria-label="理由" placeholder="发现的经过和更正的依据" />
-            <p v-if="triedSubmit && !reason.trim()" class="fault" role="alert">请写明理由，理由会留在办理记录里。</p>
+            <p v-if="triedSubmit && !reason.trim()" class="fault" role="alert">请填写理由，理由将记入办理记录中。</p>
             <FileUpload v-if="isAttaching" v-model="files" />
             <button v-else type="button" class="as-link attach" @click="isAttaching = true">添加附件</button>
           </div>
         </section>
         <section class="part follows" :aria-busy="asking">
-          <h2><i>2</i>关联影响 <small>{{ approvers.length ? '批准后' : '' }}一次改完，不必逐处去改</small></h2>
+          <h2><i>2</i>关联影响 <small>{{ approvers.length ? '批准后' : '' }}一次更正，相关事项同步更新</small></h2>
           <p v-if="problem" class="body fault" role="alert">{{ problem.title }}</p>
           <ConsequenceList v-else-if="preview" v-model="declined" :items="preview.consequences" :withdraws="purpose === 'withdraw'" />
-          <p v-else class="body hint">{{ asking ? '正在核对……' : '填上新的内容，这里就列出会牵动的事项。' }}</p>
+          <p v-else class="body hint">{{ asking ? '正在核对……' : '填写新内容后，在此列出受影响的事项。' }}</p>
           <p v-if="!preview && data.advice.length" class="body hint">{{ data.advice.join('') }}</p>
         </section>
         <section class="part who">
           <h2><i>4</i>批准人</h2>
           <div class="body">
             <ol v-if="approvers.length" class="unmarked">
-              <li class="done"><b>{{ session.name }}</b> 申请<small>申请人不能自己批准</small></li>
+              <li class="done"><b>{{ session.name }}</b> 申请<small>申请人不得自行批准</small></li>
               <li><b>{{ approvers.slice(0, 3).join('、') }}</b> {{ approvers.length > 3 ? '等人' : '' }}{{ approvers.length > 1 ? '中的一人' : '' }}批准
                 <small>{{ preview?.approvalWhy }}</small></li>
             </ol>
-            <p v-else-if="preview"><b>不需批准，当即生效。</b><small>{{ preview.approvalWhy }}</small></p>
-            <p v-else class="hint">别人已经据此办理的，要由第二个人批准。</p>
-            <p v-if="preview" class="line"><small>办理记录里多这一条</small><b>{{ plainText(preview.line) }}</b></p>
+            <p v-else-if="preview"><b>无需批准，立即生效。</b><small>{{ preview.approvalWhy }}</small></p>
+            <p v-else class="hint">如他人已据此办理，须由另一人批准。</p>
+            <p v-if="preview" class="line"><small>办理记录将新增以下内容</small><b>{{ plainText(preview.line) }}</b></p>
           </div>
           <footer>
-            <p class="hint gap-below">{{ uploadNotice || `原记录保留，随时可查${approvers.length ? '；批准前可以取消申请' : ''}` }}</p>
+            <p class="hint gap-below">{{ uploadNotice || `原记录保留，随时可查${approvers.length ? '；批准前可取消申请' : ''}` }}</p>
             <el-button type="primary" :loading="busy" :disabled="!preview || asking || uploadNotice !== ''"
               @click="submit(data.thing.path)">{{ verb }}</el-button>
             <el-button @click="leave(data.thing.path)">取消</el-button>

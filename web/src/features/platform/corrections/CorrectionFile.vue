@@ -15,7 +15,7 @@ const id = String(useRoute().params.id)
     :state="it => words.CorrectionState[it.row.state]" :looks="{ approve: { primary: true }, refuse: { danger: true } }"
     :facts="it => [
       ['申请人', `${it.row.askedBy}，${shortText(it.row.askedAt)}`], ['批准人', it.row.decidedBy], ['原因', words.CorrectionCause[it.row.cause].word],
-      ['为什么要批准', it.approvalWhy], ['说明', it.row.reason],
+      ['需批准的原因', it.approvalWhy], ['说明', it.row.reason],
     ]">
     <template #default="{ thing }">
       <p class="ways">

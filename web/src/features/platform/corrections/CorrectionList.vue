@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import ListPage from '@/ui/ListPage.vue'
 
-const empty = { title: '暂无更正或撤回', detail: '发现登记有误时，打开该事项，点右上角的“更正或撤回”。' }
+const empty = { title: '暂无更正或撤回', detail: '发现登记有误时，打开该事项，点击右上角的“更正或撤回”。' }
 </script>
 
 <template>

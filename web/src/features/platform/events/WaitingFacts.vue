@@ -10,7 +10,7 @@ type Fact = Schemas['PendingEventsRow']
 
 const empty = {
   title: '后台处理全部完成',
-  detail: '督办单、线索、警情、外发消息等由系统自动生成。某一项失败时列在这里，系统每隔几分钟再试，直到完成。',
+  detail: '督办单、线索、报警、外发消息等由系统自动生成。处理失败的项目在此列出，系统每隔几分钟自动重试，直到完成。',
 }
 
 async function retry(fact: Fact, reload: () => Promise<void>) {

@@ -22,14 +22,14 @@ const fileText = (name: string) => plainText(name.replace(/^content\/\d+-/, '').
   <section class="result outlined" aria-live="polite">
     <p class="gap-below"><StateTag v-bind="{ word: verdict.word, tone: verdict.tone }" /> {{ verdict.meaning }}</p>
     <dl class="term-list gap-below">
-      <template v-if="report.repacked"><dt>重新打包</dt><dd>这个包被解开后重新打包过，不是原始文件；核对的是其中的内容</dd></template>
+      <template v-if="report.repacked"><dt>重新打包</dt><dd>该证据包曾被解压并重新打包，非原始文件；本次核对其中的内容</dd></template>
       <template v-if="report.leftovers.length"><dt>未核对</dt><dd>{{ report.leftovers.join('、') }}（重新打包时操作系统加入，不属于证据）</dd></template>
       <template v-if="report.object"><dt>对象</dt><dd>{{ plainText(report.description?.title ?? objectText(report.object)) }}</dd></template>
       <template v-if="report.description?.withheld.length">
-        <dt>未放入</dt><dd>{{ plainText(report.description.withheld.join('、')) }}（导出时在日志中没有相符的摘要）</dd>
+        <dt>未放入</dt><dd>{{ plainText(report.description.withheld.join('、')) }}（导出时在日志中无相符的校验值）</dd>
       </template>
       <template v-if="report.verdict === 'intact' && !report.description">
-        <dt>注意</dt><dd>这个包没有说明：包里的材料都完好，但不能证明没有材料被抽走，经手人只有编号</dd>
+        <dt>注意</dt><dd>该证据包缺少说明：包内材料均完好，但无法证明材料未被抽走，经手人仅有编号</dd>
       </template>
       <template v-if="report.checkpoint">
         <dt>日志</dt><dd>{{ report.checkpoint.origin }}</dd>

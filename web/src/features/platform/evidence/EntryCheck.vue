@@ -18,7 +18,7 @@ async function check() {
 <template>
   <section>
     <el-button :loading="busy" @click="check">在浏览器中核验该对象</el-button>
-    <p class="hint">取回该对象的证据包，由浏览器自己核对内容、包含证明和签名。</p>
+    <p class="hint">获取该对象的证据包，由浏览器自行核对内容、包含证明和签名。</p>
     <BundleResult v-if="report" :report="report" />
   </section>
 </template>

@@ -42,9 +42,9 @@ async function saveBundle(row: Entry) {
 
 <template>
   <ListPage name="evidence" path="/api/evidence" topic="evidence" row-key="position" :columns="columns" sort="-position" :by-division="false"
-    :states="[{ key: 'signed', word: '已签入检查点' }, { key: 'waiting', word: '待签' }]" search-for="对象编号、日志序号、摘要"
+    :states="[{ key: 'signed', word: '已签入检查点' }, { key: 'waiting', word: '待签' }]" search-for="对象编号、日志序号、校验值"
     :row-title="row => `${objectWord(row.objectType)} · ${typeWords[row.type] ?? '其他'}`"
-    :empty="{ title: '暂无存证条目', detail: '上传证据、办理步骤和决定会自动进入存证日志，任何一处改动都能被查出。' }">
+    :empty="{ title: '暂无存证条目', detail: '上传证据、办理步骤和决定会自动进入存证日志，任何一处改动均可查出。' }">
     <template #filters="{ filter }">
       <el-select v-model="filter.type" clearable placeholder="类型" aria-label="类型" class="kind" :options="optionsOf(typeWords)" />
       <DayRange class="days" v-model:from="filter.from" v-model:to="filter.to" />
@@ -60,7 +60,7 @@ async function saveBundle(row: Entry) {
         <dt>日志序号</dt><dd>{{ row.index ?? '待写入' }}</dd>
         <dt>状态</dt><dd>{{ words[stateOf(row)].word }}</dd>
         <dt>摘要</dt><dd class="code">{{ row.sha256 }}</dd>
-        <dt>摘要方式</dt><dd>{{ row.salted ? '加盐：记录内容不能从摘要反推' : '不加盐：与文件本身的 SHA-256 相同' }}</dd>
+        <dt>校验方式</dt><dd>{{ row.salted ? '加盐：记录内容无法从校验值反推' : '不加盐：与文件本身的 SHA-256 相同' }}</dd>
         <dt>大小</dt><dd>{{ numberText(row.size) }} {{ row.type.endsWith('.batch') ? '行' : '字节' }}</dd>
       </dl>
       <div class="act in-row gap-around">

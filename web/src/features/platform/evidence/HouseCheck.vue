@@ -33,13 +33,13 @@ const subjectText = (subject: string) => `${objectWord(subject.split('/')[0]!)} 
       <span v-else-if="check?.endedAt && result">
         <StateTag v-if="!result.faultCount && result.acknowledged?.length" :word="`除已确认的 ${result.acknowledged.length} 处损坏外相符`" tone="near" />
         <StateTag v-else v-bind="result.faultCount ? { word: `${numberText(result.faultCount)} 处不符`, tone: 'bad' } : { word: '全部相符', tone: 'good' }" />
-        {{ fullText(check.endedAt) }} 核对了 {{ numberText(result.entries) }} 条存证、{{ numberText(result.files) }} 个文件、{{ numberText(result.rows) }} 行记录
+        {{ fullText(check.endedAt) }} 已核对 {{ numberText(result.entries) }} 条存证、{{ numberText(result.files) }} 个文件、{{ numberText(result.rows) }} 行记录
       </span>
-      <span v-else-if="check">{{ plainText(check.askedBy) }} 于 {{ fullText(check.askedAt) }} 发起，正在核验；可以离开本页。</span>
-      <span v-else>把存放的文件、数据库里的记录和日志逐一与签名核对，查出被改动的位置。</span>
+      <span v-else-if="check">{{ plainText(check.askedBy) }} 于 {{ fullText(check.askedAt) }} 发起，正在核验；可离开本页。</span>
+      <span v-else>将存储的文件、数据库中的记录和日志逐一与签名核对，查出被改动的位置。</span>
     </div>
     <template v-if="result?.faults.length">
-      <p class="gap-around">请不要改动或者删除任何数据，留存当前检查点，再从备份中取回原件比对。{{ result.faultCount > result.faults.length ? `下面列出前 ${result.faults.length} 处。` : '' }}</p>
+      <p class="gap-around">请勿改动或删除任何数据，留存当前检查点，再从备份中取回原件比对。{{ result.faultCount > result.faults.length ? `下面列出前 ${result.faults.length} 处。` : '' }}</p>
       <ul tabindex="0" aria-label="不符之处">
         <li v-for="(fault, i) in result.faults" :key="i">
           <b>{{ fault.what }}</b>：{{ fault.place }}<template v-if="fault.subject">（{{ subjectText(fault.subject) }}）</template>

@@ -19,7 +19,7 @@ defineExpose({ signed })
   <LoadState :load="load" :rows="2">
     <template #default="{ data }">
       <p v-if="data.state === 'broken'" class="broken box-refused" role="alert">
-        存证日志与已签名的内容不符，已停止写入；新的条目在排队，不会丢失。请审计管理员在本页发起全面核验，不要删除任何文件。
+        存证日志与已签名的内容不符，已停止写入；新的条目正在排队，不会丢失。请审计管理员在本页发起全面核验，请勿删除任何文件。
       </p>
       <div class="figures">
         <div class="figure"><span>日志条目</span><b>{{ numberText(data.size) }}</b></div>
@@ -33,11 +33,11 @@ defineExpose({ signed })
           <b>{{ numberText(data.waiting) }}</b>
           <small v-if="data.waitingSince">最早 <DateTimeText :value="data.waitingSince" /></small>
         </div>
-        <div class="figure"><span>写入状态</span><div><StateTag v-bind="states[data.state]" /></div><small>{{ data.why ?? '每分钟签一次检查点，决定即时签' }}</small></div>
+        <div class="figure"><span>写入状态</span><div><StateTag v-bind="states[data.state]" /></div><small>{{ data.why ?? '每分钟签署一次检查点，决定即时签署' }}</small></div>
         <details class="figure wide">
           <summary>检查点与验证公钥</summary>
           <template v-if="data.checkpoint">
-            <p class="hint">把检查点抄录或打印留存在本系统之外：日后凭它可查出日志被截短、退回或替换。</p>
+            <p class="hint">请将检查点抄录或打印留存在本系统之外：日后据此可查出日志被截短、退回或替换。</p>
             <pre class="code">{{ data.checkpoint }}</pre>
           </template>
           <p class="hint">验证公钥（对外公布，供核验证据包时填写）：</p>

@@ -28,18 +28,18 @@ async function check() {
 <template>
   <div class="verify">
     <header class="head gap-below"><h1>核验证据包</h1></header>
-    <p class="hint">核对证据包里的文件、存证条目、包含证明和签名。核对在本浏览器内完成，文件不会上传。</p>
+    <p class="hint">核对证据包中的文件、存证条目、包含证明和签名。核对在本浏览器内完成，文件不会上传。</p>
     <label class="drop" :class="{ over }" @dragover.prevent="over = true" @dragleave="over = false"
       @drop.prevent="over = false; selectFile($event.dataTransfer?.files[0])"><input type="file" accept=".zip" aria-label="选择证据包"
         @change="selectFile(($event.target as HTMLInputElement).files?.[0])">
-      <strong>选择证据包</strong>（.zip），或把它拖到这里</label>
-    <p><el-checkbox v-model="ownKeysOnly" @change="check">只认本单位公布的公钥（不勾选时使用包内公钥，需人工比对编号）</el-checkbox></p>
+      <strong>选择证据包</strong>（.zip），或拖到此处</label>
+    <p><el-checkbox v-model="ownKeysOnly" @change="check">仅信任本单位公布的公钥（不勾选时使用包内公钥，需人工比对编号）</el-checkbox></p>
     <p v-if="busy" class="hint" role="status">正在核验 {{ fileName }}…</p>
     <template v-else-if="report">
       <p class="hint">{{ fileName }}</p>
       <BundleResult :report="report" />
     </template>
-    <p class="hint gap-above">没有网络时，解压证据包，打开其中的“核验.html”也能核验；“目录.html”列出每项材料，可以打印。</p>
+    <p class="hint gap-above">无网络时，解压证据包，打开其中的“核验.html”也可核验；“目录.html”列出每项材料，可打印。</p>
   </div>
 </template>
 

@@ -14,7 +14,7 @@ export const objectWord = (type: string) => kinds[type] ?? '其他'
 export const verdicts: Readonly<Record<string, StateWord & { meaning: string }>> = {
   intact: { word: '完好', tone: 'good', meaning: '文件、条目、证明和签名全部相符。' },
   tampered: { word: '与存证不符', tone: 'bad', meaning: '至少一处与签名时不同，见下方问题；请保留原包并联系出具单位。' },
-  unreadable: { word: '无法读取', tone: 'near', meaning: '这不是完整的证据包，请重新下载后再核验。' },
+  unreadable: { word: '无法读取', tone: 'near', meaning: '该证据包不完整，请重新下载后核验。' },
 }
 
 export const faultWords: Readonly<Record<string, string>> = {
@@ -24,9 +24,9 @@ export const faultWords: Readonly<Record<string, string>> = {
 
 export const refusalWords: Readonly<Record<string, string>> = {
   NotText: '不是规范的文本', NoSignatures: '没有签名', MalformedSignature: '签名行格式不符', BadSignature: '签名不成立',
-  NoKnownKey: '不是所信任的公钥签的', MalformedCheckpoint: '内容格式不符', OtherOrigin: '不是这份日志的检查点',
-  'other-archive': '这是 RAR 或者 7z 压缩包，请用原始的证据包（zip）', password: '压缩包加了密码，请用原始的证据包',
-  'old-browser': '这个包被重新压缩过，本浏览器解不开，请用原始的证据包或者 qj-verify',
+  NoKnownKey: '非受信任的公钥签署', MalformedCheckpoint: '内容格式不符', OtherOrigin: '非该日志的检查点',
+  'other-archive': '该文件为 RAR 或 7z 压缩包，请使用原始的证据包（zip）', password: '压缩包已加密，请使用原始的证据包',
+  'old-browser': '该证据包曾被重新压缩，当前浏览器无法解压，请使用原始证据包或 qj-verify',
 }
 
 export const contentWords: Readonly<Record<string, string>> = {

@@ -15,7 +15,7 @@ const id = String(useRoute().params.id)
       ['告警时的情况', alarm.detail], ['处理办法', alarm.advice],
     ]">
     <template #default="{ thing }">
-      <p v-if="!thing.endedAt" class="hint gap-above">恢复后自动解除。<RouterLink :to="thing.path ?? '/system-health'">查看现在的状况 ›</RouterLink></p>
+      <p v-if="!thing.endedAt" class="hint gap-above">恢复后自动解除。<RouterLink :to="thing.path ?? '/system-health'">查看当前状况 ›</RouterLink></p>
     </template>
   </WorkflowPage>
 </template>

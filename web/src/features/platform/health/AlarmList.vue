@@ -7,7 +7,7 @@ import { spanText, toMillis } from '@/ui/format'
   <ListPage name="system-alarms" path="/api/system-alarms" :by-division="false" search-for="告警、情况"
     :row-path="row => `/system-alarms/${row.id}`"
     :looks="{ lasted: { label: '持续', text: row => spanText(toMillis(row.endedAt ?? Date.now()) - toMillis(row.beganAt)) } }"
-    :empty="{ title: '没有告警', detail: '系统健康里的某一项“需处理”持续一分钟以上的，记在这里；恢复后自动解除。' }">
+    :empty="{ title: '暂无告警', detail: '系统健康中的某项“需处理”状态持续一分钟以上时，在此记录；恢复后自动解除。' }">
     <template #cell-where="{ row }"><span class="code">{{ row.where }}</span></template>
   </ListPage>
 </template>

@@ -24,7 +24,7 @@ const formatSeconds = (seconds: number) => seconds < 600 ? `${seconds} 秒` : sp
       </template>
     </li>
   </ul>
-  <p v-else class="none">尚未演练过。</p>
+  <p v-else class="none">尚未演练。</p>
 </template>
 
 <style scoped>

@@ -21,7 +21,7 @@ const backups = computed(() => load.data.value?.backups ?? [])
 /** The last 30 days, each with the state of its newest backup. */
 const days = computed(() => Array.from({ length: DAYS }, (_, at) => today(at + 1 - DAYS)).map(day => {
   const newestBackup = backups.value.find(backup => dateText(backup.at) === day)
-  return { day, look: newestBackup ? words.BackupState[newestBackup.state] : { word: '没有备份', tone: 'plain' } }
+  return { day, look: newestBackup ? words.BackupState[newestBackup.state] : { word: '暂无备份', tone: 'plain' } }
 }))
 
 async function runAndReload(work: () => Promise<unknown>, successText: string) {
@@ -30,7 +30,7 @@ async function runAndReload(work: () => Promise<unknown>, successText: string) {
 }
 
 async function confirmRestore() {
-  const text = '确认后，本系统开始接收数据、发送消息、编号和备份，且不能改回只读。原系统必须已经停用，否则两套系统会重复编号、重复发送。'
+  const text = '确认后，本系统开始接收数据、发送消息、编号和备份，且不能改回只读。原系统必须已停用，否则两套系统会重复编号、重复发送。'
   if (await confirmAction(text, '启用')) await runAndReload(() => call('POST', '/api/backups/confirm-restore'), '已确认为正式系统')
 }
 const menu = useMenuChoices()
@@ -45,7 +45,7 @@ const menu = useMenuChoices()
             <h2 class="gap-below">只读副本</h2>
             <el-button v-if="menu.whole" type="primary" @click="confirmRestore">确认为正式系统</el-button>
           </header>
-          <p>本系统从备份恢复，数据截至 {{ shortText(data.restoredFrom) }}。确认之前只能查看：不接收数据，不发送消息，不编号，也不备份。</p>
+          <p>本系统从备份恢复，数据截至 {{ shortText(data.restoredFrom) }}。确认前仅可查看：不接收数据，不发送消息，不编号，也不备份。</p>
         </section>
         <section class="card">
           <header>
@@ -62,7 +62,7 @@ const menu = useMenuChoices()
           <p v-if="data.health.advice" class="advice box-caution gap-above" :class="data.health.state" role="status">{{ data.health.advice }}</p>
           <p class="ways in-row gap-above">
             <StateTag v-if="data.everyMinutes" :word="`每 ${spanText(data.everyMinutes * 60_000)}自动备份`" tone="good" />
-            <StateTag v-else word="没有自动备份" tone="near" />
+            <StateTag v-else word="暂无自动备份" tone="near" />
             <StateTag :word="data.encrypted ? '已加密' : '未加密'" :tone="data.encrypted ? 'good' : 'near'" />
             <StateTag :word="data.secondFolder ? '另存第二处' : '只存一处'" :tone="data.secondFolder ? 'good' : 'near'" />
             <StateTag v-if="data.archive" :word="`数据库日志：${data.archive.figure}`" :tone="words.HealthLevel[data.archive.state].tone" />
@@ -71,7 +71,7 @@ const menu = useMenuChoices()
           <div class="days" role="img" :aria-label="`近${DAYS}天的备份`">
             <i v-for="{ day, look } in days" :key="day" :class="look.tone" :title="`${day} ${look.word}`" />
           </div>
-          <p class="hint ends"><span>{{ days[0]!.day }}</span><span>绿：核验相符 · 蓝：未核验 · 红：失败或者不符 · 灰：没有备份</span><span>今天</span></p>
+          <p class="hint ends"><span>{{ days[0]!.day }}</span><span>绿：核验相符 · 蓝：未核验 · 红：失败或不符 · 灰：无备份</span><span>今天</span></p>
         </section>
         <section class="card">
           <header>
@@ -81,7 +81,7 @@ const menu = useMenuChoices()
               立即演练
             </el-button>
           </header>
-          <p class="hint">把最新的备份恢复到一个空的位置，全面核验后删除，不影响正在运行的系统。目标用时：每 GB 2 分钟，另加 2 分钟。</p>
+          <p class="hint">将最新备份恢复到空目录，全面核验后删除，不影响正在运行的系统。目标用时：每 GB 2 分钟，另加 2 分钟。</p>
           <p v-if="data.drilling?.advice" class="advice box-caution gap-above" :class="data.drilling.state">{{ data.drilling.advice }}</p>
           <BackupDrills :drills="data.drills" />
         </section>
@@ -96,7 +96,7 @@ const menu = useMenuChoices()
             <TableColumn v-slot="{ row }" :of="backups" label="发起" width="90">{{ plainText(row.madeBy) }}</TableColumn>
             <TableColumn v-slot="{ row }" :of="backups" label="位置和说明" min-width="260">
               <span class="code">{{ row.folder }}</span>{{ ' ' }}
-              <span v-if="!row.there && row.state !== 'failed'" class="hint">{{ row.runs ? '已按保留规则清除，或者读不到' : '已移走或者读不到' }}</span>
+              <span v-if="!row.there && row.state !== 'failed'" class="hint">{{ row.runs ? '已按保留规则清除，或无法读取' : '已移走或无法读取' }}</span>
               <p v-if="row.runs" class="hint">当天 {{ row.runs }} 次<template v-if="row.added !== null">，共写入 {{ sizeText(row.added) }}</template></p>
               <p v-if="row.secondFault" class="raw fault">第二存放处：{{ plainText(row.secondFault) }}</p>
               <p v-if="row.fault" class="raw fault">{{ plainText(row.fault) }}</p>
@@ -107,18 +107,18 @@ const menu = useMenuChoices()
                 核验
               </el-button>
               {{ row.checkedAt ? shortText(row.checkedAt) : '未核验' }}
-              <p v-if="row.runs && row.checkedAt && minuteText(row.checkedAt) < minuteText(row.at)" class="hint">核验的是当天较早的一份</p>
+              <p v-if="row.runs && row.checkedAt && minuteText(row.checkedAt) < minuteText(row.at)" class="hint">核验对象为当天较早的一份备份</p>
             </TableColumn>
           </el-table>
-          <EmptyState v-else kind="empty" title="暂无备份记录" detail="自动备份，以及在这里或者服务器上做的备份，都会列出来。" />
+          <EmptyState v-else kind="empty" title="暂无备份记录" detail="自动备份及在本页或服务器上手动执行的备份均在此列出。" />
         </section>
         <section class="card">
           <h2 class="gap-below">在服务器上</h2>
           <p v-if="!data.folder">请先<RouterLink to="/settings?open=backup">设置备份目录和密钥</RouterLink>。此后系统自动备份，每月演练一次。</p>
-          <p v-else-if="data.everyMinutes">自动备份保留最近两天的全部，以及最近 7 天、4 周、12 个月各自的最后一份。手动做的备份不会自动清除。</p>
-          <p>恢复只能在服务器上做：停止程序，用下面的命令恢复到一个空的数据目录，原来的数据先不要删。<a href="/manual/backup#恢复" target="_blank">详细步骤</a></p>
+          <p v-else-if="data.everyMinutes">自动备份保留最近两天的全部，以及最近 7 天、4 周、12 个月各自的最后一份。手动备份不会自动清除。</p>
+          <p>恢复只能在服务器上进行：停止程序，用以下命令恢复到空的数据目录，暂勿删除原数据。<a href="/manual/backup#恢复" target="_blank">详细步骤</a></p>
           <pre>qingjian restore {{ backups.find(backup => backup.there && backup.state !== 'damaged')?.folder ?? '备份目录' }}</pre>
-          <p>{{ data.encrypted ? '恢复要用备份密钥。请确认在这台服务器之外另存了一份。' : '没有加密的备份里有密钥，请像密钥一样保管。' }}</p>
+          <p>{{ data.encrypted ? '恢复须使用备份密钥。请确认在该服务器之外另行保存。' : '未加密的备份含有密钥，请按密钥的要求保管。' }}</p>
         </section>
       </div>
     </template>

@@ -8,7 +8,7 @@ defineProps<{ doing: string, progress: Schemas['BackupProgressView'] | null }>()
 
 <template>
   <div role="status">
-    <p>{{ progress ? `${progress.checking ? '正在逐字节核验，已核验' : '正在备份，已处理'} ${sizeText(progress.bytes)}` : doing }}。可以离开本页。</p>
+    <p>{{ progress ? `${progress.checking ? '正在逐字节核验，已核验' : '正在备份，已处理'} ${sizeText(progress.bytes)}` : doing }}。可离开本页。</p>
     <el-progress v-if="progress && progress.percent !== null" :percentage="progress.percent" :aria-label="doing" />
   </div>
 </template>

@@ -5,5 +5,5 @@ import ListPage from '@/ui/ListPage.vue'
 <template>
   <ListPage name="damaged-blocks" path="/api/damaged-blocks" :by-division="false" search-for="报文块、数采仪、月份"
     :row-path="row => `/damaged-blocks/${row.id}`"
-    :empty="{ title: '没有发现损坏', detail: '系统每小时巡检一部分原始报文和归档的小时数据，读不出来的记在这里，其余数据照常处理。' }" />
+    :empty="{ title: '未发现损坏', detail: '系统每小时巡检一部分原始报文和归档的小时数据，无法读取的数据在此记录，其余数据照常处理。' }" />
 </template>

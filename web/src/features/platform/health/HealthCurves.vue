@@ -68,7 +68,7 @@ const range = computed(() => load.data.value && [toMillis(load.data.value.from),
             <SeriesChart :series="chart.series" :range="range" :height="150" :label="`曲线图：${chart.name}`" />
           </figure>
         </div>
-        <p v-else class="hint">这段时间没有记录。每个程序每分钟记一次，保存七天。</p>
+        <p v-else class="hint">该时段无记录。每个程序每分钟记录一次，保存七天。</p>
       </template>
     </LoadState>
   </section>

@@ -26,7 +26,7 @@ const unhealthyParts = computed(() => {
 })
 
 async function forgetProgram(id: string, name: string) {
-  if (!await confirmAction(`不再列出 ${name}，也不再为它告警；它的曲线一并删除。它再次启动后会重新出现。`, '不再使用')) return
+  if (!await confirmAction(`不再列出 ${name}，也不再告警，其曲线一并删除。该程序再次启动后将重新列出。`, '不再使用')) return
   await perform(() => call('POST', '/api/system-health/forget', { id }), '已不再列出')
   await load.reload()
 }
@@ -46,7 +46,7 @@ async function forgetProgram(id: string, name: string) {
           </ul>
           <div class="tiles"><HealthTile v-for="part in data.parts" :key="part.name" :part="part" /></div>
           <p v-if="!data.alarmsHeard" class="hint gap-above">
-            系统告警现在只出现在待办里。要在下班后也能收到，请在<RouterLink to="/messages/mine">消息订阅</RouterLink>里选上“系统告警”。
+            系统告警目前仅显示在待办中。如需在下班后接收，请在<RouterLink to="/messages/mine">消息订阅</RouterLink>中勾选“系统告警”。
           </p>
         </section>
         <HealthCurves />
@@ -55,7 +55,7 @@ async function forgetProgram(id: string, name: string) {
           <div class="tiles">
             <p v-for="(standby, at) in data.standbys" :key="at" class="in-row">
               <b class="code">{{ standby.name }}</b> <StateTag v-bind="words.StandbyState[standby.state]" />
-              <span v-if="standby.lagBytes === 0" class="hint">没有落后</span>
+              <span v-if="standby.lagBytes === 0" class="hint">无滞后</span>
               <span v-else-if="standby.lagBytes !== null" class="hint">
                 落后 {{ sizeText(standby.lagBytes) }}{{ standby.lagSeconds === null ? '' : `，${numberText(standby.lagSeconds, 2)} 秒` }}
               </span>

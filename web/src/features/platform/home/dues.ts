@@ -18,11 +18,11 @@ export const unmarked = (gaps: readonly Gap[], marks: readonly Mark[]) =>
 export function duesOf(records: { gaps: readonly Gap[], marks: readonly Mark[], disclosures: readonly Disclosure[], plans: readonly Plan[] }): Due[] {
   return [
     ...unmarked(records.gaps, records.marks).map(row => ({
-      key: row.id, whose: row.enterpriseName, what: `近三天缺 ${row.hours} 小时数据，没有标记`,
+      key: row.id, whose: row.enterpriseName, what: `近三天缺 ${row.hours} 小时数据，未标记`,
       about: `${row.outletName} ${stretchText(row.from, row.to)}`, due: null,
       path: `/marks/desk?outlet=${row.outletId}&day=${dateText(row.from)}`,
     })),
-    ...records.disclosures.map(row => ({ key: row.id, whose: row.name, what: '环境信息没有全部披露', about: row.missing, due: row.dueOn, path: '/disclosures' })),
+    ...records.disclosures.map(row => ({ key: row.id, whose: row.name, what: '环境信息未全部披露', about: row.missing, due: row.dueOn, path: '/disclosures' })),
     ...records.plans.map(row => ({
       key: row.id, whose: row.enterpriseName, what: '自行监测缺结果', about: `${row.outlet} ${row.factor}：${row.missing}`, due: null, path: '/self-monitoring',
     })),

@@ -21,11 +21,11 @@ watch([() => route.path, () => inbox.counts.todo], () => { if (isListPage.value)
 </script>
 
 <template>
-  <section v-if="items.length" class="waiting no-print" aria-label="等您办理">
+  <section v-if="items.length" class="waiting no-print" aria-label="待您办理">
     <header>
-      <h2>等您办理 {{ items.length }} 件<em v-if="lateCount">，{{ lateCount }} 件逾期</em></h2>
+      <h2>待您办理 {{ items.length }} 件<em v-if="lateCount">，{{ lateCount }} 件逾期</em></h2>
       <button v-if="items.length > 1" type="button" class="as-link" :aria-expanded="isExpanded" @click="isExpanded = !isExpanded">
-        {{ isExpanded ? '只看最急的' : `展开其余 ${items.length - 1} 件` }}
+        {{ isExpanded ? '仅看最紧急的事项' : `展开其余 ${items.length - 1} 件` }}
       </button>
     </header>
     <ul><WorkRow v-for="(row, at) in rows" :key="at" :row="row" :first="at === 0" /></ul>

@@ -12,7 +12,7 @@ const copy = () => copyText(curl.value)
 
 <template>
   <div class="detail">
-    <p>{{ call.description }}<template v-if="call.security">{{ call.forKeys ? '个人令牌和接口密钥都可以调用。' : '用个人令牌调用，接口密钥不可以。' }}</template></p>
+    <p>{{ call.description }}<template v-if="call.security">{{ call.forKeys ? '个人令牌和接口密钥均可调用。' : '仅可使用个人令牌调用，不支持接口密钥。' }}</template></p>
     <table v-if="fields.length" class="ruled gap-above">
       <thead><tr><th>参数</th><th>位置</th><th>类型</th><th>必填</th><th>说明</th></tr></thead>
       <tbody>
@@ -25,7 +25,7 @@ const copy = () => copyText(curl.value)
     <h4>调用示例 <button type="button" class="as-link" @click="copy">复制</button></h4>
     <pre tabindex="0">{{ curl }}</pre>
     <template v-for="{ status, example } in answers" :key="status">
-      <h4>答复 {{ status }}<span v-if="!example" class="hint">{{ status === '204' ? '没有内容' : '文件，或其他没有固定结构的内容' }}</span></h4>
+      <h4>答复 {{ status }}<span v-if="!example" class="hint">{{ status === '204' ? '无内容' : '文件，或其他无固定结构的内容' }}</span></h4>
       <pre v-if="example" tabindex="0">{{ example }}</pre>
     </template>
   </div>

@@ -31,15 +31,15 @@ watch(groupCalls, () => { page.value = 1 })
   <div class="card">
     <header class="in-row-wide gap-below">
       <el-input v-model="searchText" clearable placeholder="按用途或地址查找，例如：登记 企业" aria-label="查找接口" />
-      <el-checkbox v-model="forKeys">只看接口密钥可以调用的</el-checkbox>
-      <el-checkbox v-model="withPages">也看页面专用的</el-checkbox>
+      <el-checkbox v-model="forKeys">仅看接口密钥可调用的接口</el-checkbox>
+      <el-checkbox v-model="withPages">包含页面专用接口</el-checkbox>
       <a class="at-end" :href="address" download="qingjian-openapi.json">下载 <span lang="en">OpenAPI</span> 文档</a>
     </header>
-    <p class="hint">对接其他系统请只用<RouterLink to="/manual/interface">稳定接口</RouterLink>，它们升级后不变；页面专用的接口可能改变。</p>
-    <p class="hint">示例只表明格式，其中的编号和取值是虚构的。修改一个事项时，<code>version</code> 填刚读到的版本。被拒绝时，答复中有原因和<a href="/help" target="_blank">编号</a>。</p>
+    <p class="hint">对接其他系统请仅使用<RouterLink to="/manual/interface">稳定接口</RouterLink>，此类接口升级后不变；页面专用的接口可能改变。</p>
+    <p class="hint">示例仅表明格式，其中的编号和取值均为虚构。修改事项时，<code>version</code> 填写最近读取的版本。被拒绝时，答复中有原因和<a href="/help" target="_blank">编号</a>。</p>
     <LoadState :load="load">
       <template #default="{ data }">
-        <EmptyState v-if="!matchingCalls.length" kind="nothing-found" title="没有这样的接口" detail="请换一个词，或者少写几个词。" />
+        <EmptyState v-if="!matchingCalls.length" kind="nothing-found" title="暂无符合条件的接口" detail="请更换或减少关键词。" />
         <div v-else class="panes">
           <nav aria-label="接口分组">
             <button type="button" :aria-pressed="!group" @click="group = ''">全部<span class="hint">{{ numberText(matchingCalls.length) }}</span></button>

@@ -21,7 +21,7 @@ const isSearching = computed(() => query.value.trim() !== '')
 
 function updateTitleAndScroll() {
   if (isSearching.value) return
-  document.title = `${page.value?.title ?? '没有此页'} - 清鉴帮助`
+  document.title = `${page.value?.title ?? '页面不存在'} - 清鉴帮助`
   document.querySelector('.manual nav .here')?.scrollIntoView({ block: 'nearest' })
   const heading = route.hash ? document.getElementById(route.hash.slice(1)) : null
   if (heading && heading.tagName !== 'H1') heading.scrollIntoView()
@@ -48,8 +48,8 @@ watch([() => route.fullPath, isSearching], updateTitleAndScroll, { flush: 'post'
       </template>
     </nav>
     <main v-if="isSearching" class="card">
-      <h1 role="status">{{ hits.length ? `找到 ${hits.length} 处` : '手册里没有找到' }}</h1>
-      <p v-if="!hits.length" class="hint">请换一个短一些的词，例如页面上按钮的名称。</p>
+      <h1 role="status">{{ hits.length ? `找到 ${hits.length} 处` : '手册中未找到' }}</h1>
+      <p v-if="!hits.length" class="hint">请使用较短的关键词，例如页面上的按钮名称。</p>
       <div v-for="hit in hits" :key="hit.path" class="hit gap-above">
         <RouterLink :to="hit.path" @click="query = ''">{{ hit.page }}<template v-if="hit.heading !== hit.page"> › {{ hit.heading }}</template></RouterLink>
         <p class="muted">{{ hit.before }}<mark>{{ hit.found }}</mark>{{ hit.after }}</p>
@@ -59,7 +59,7 @@ watch([() => route.fullPath, isSearching], updateTitleAndScroll, { flush: 'post'
       <article><ManualText :page="page" /></article>
       <RouterLink v-if="nextPage" :to="pathOf(nextPage.name)" class="next no-print">下一篇：{{ nextPage.title }}</RouterLink>
     </main>
-    <main v-else class="card"><h1>手册里没有这一页</h1><p class="hint">请从目录中选择，或者在上方搜索。</p></main>
+    <main v-else class="card"><h1>手册中无此页</h1><p class="hint">请从目录中选择，或在上方搜索。</p></main>
   </div>
 </template>
 

@@ -7,12 +7,12 @@ function renderLink({ to = '' }: Element, words: VNodeChild[], pageName: string)
   if (target) return h(RouterLink, { to: pathOf(target.name, target.anchor) }, () => words)
   if (/^(https?:\/)?\//.test(to)) return h('a', { href: to, target: '_blank', rel: 'noopener' }, words)
   // A link to a document for programmers, which is in the installation package but not in the console.
-  return h('span', [...words, h('span', { class: 'hint' }, `（见安装包里的技术文档 ${to.replace(/^(\.\.\/)+|#.*$/g, '')}）`)])
+  return h('span', [...words, h('span', { class: 'hint' }, `（见安装包中的技术文档 ${to.replace(/^(\.\.\/)+|#.*$/g, '')}）`)])
 }
 
 // Sets the window size used by the walks, to reserve room for the picture; otherwise a heading below would shift while it loads.
 const renderPicture = ({ to, parts }: Element) =>
-  h('a', { href: to, target: '_blank', rel: 'noopener', title: '看大图' }, [h('img', { src: to, alt: textOf(parts), width: 1440, height: 900 })])
+  h('a', { href: to, target: '_blank', rel: 'noopener', title: '查看大图' }, [h('img', { src: to, alt: textOf(parts), width: 1440, height: 900 })])
 
 function renderPart(part: Part, pageName: string): VNodeChild {
   if (typeof part === 'string') return part

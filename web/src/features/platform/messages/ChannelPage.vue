@@ -34,7 +34,7 @@ async function resend(one: Channel) {
   await perform(() => call('POST', `/api/messages/channels/${one.id}/resend`), '最近一天失败的消息已排入待发')
   await channels.reload()
 }
-const quietText = (one: Channel) => (one.quietFrom ? `${one.quietFrom} 至 ${one.quietTo}` : '不设')
+const quietText = (one: Channel) => (one.quietFrom ? `${one.quietFrom} 至 ${one.quietTo}` : '不设置')
 const targetText = (one: Channel) => (one.kind === 'email' ? `${one.settings.host}:${one.settings.port}` : one.settings.url || one.kindWord)
 const menu = useMenuChoices()
 </script>
@@ -46,12 +46,12 @@ const menu = useMenuChoices()
         <header class="card head page-head">
           <div>
             <PageTitle />
-            <p class="hint">站内待办之外的提醒从这里发出。外发消息只说类别、级别、编号和“请登录平台”，不带企业名称、数值和案情。</p>
+            <p class="hint">站内待办之外的提醒由消息通道发送。外发消息仅包含类别、级别、编号和“请登录平台”，不含企业名称、数值和案情。</p>
           </div>
           <el-button v-if="menu.whole" type="primary" @click="editedChannel = 'new'">新增通道</el-button>
         </header>
         <section class="card">
-          <EmptyState v-if="data.length === 0" kind="empty" title="暂无消息通道" detail="新增一个邮件、短信网关或者群机器人通道，按“测试”确认能收到，再启用。" />
+          <EmptyState v-if="data.length === 0" kind="empty" title="暂无消息通道" detail="新增一个邮件、短信网关或群机器人通道，点击“测试”确认能收到，再启用。" />
           <table v-else class="rows ruled">
             <thead>
               <tr>

@@ -18,8 +18,8 @@ const customTemplates = computed(() => templates.data.value?.filter(one => !one.
 
 async function save() {
   const answer = await call('POST', `/api/messages/channels/${props.channel.id}/test`, { address: model.value.address || null, kind: model.value.kind || null })
-  if (!answer.sent) throw new Problem(502, 'message-test', `对方没有确认收下：${answer.fault ?? '原因不明'}`, `发的是“${answer.text.replace(/\n/g, '，')}”。`)
-  showSuccess('对方已收下测试消息，请到收件人处确认')
+  if (!answer.sent) throw new Problem(502, 'message-test', `对方未确认接收：${answer.fault ?? '原因不明'}`, `发送内容为“${answer.text.replace(/\n/g, '，')}”。`)
+  showSuccess('对方已接收测试消息，请向收件人确认')
 }
 </script>
 
@@ -29,12 +29,12 @@ async function save() {
     <FormField v-if="!isRobot(channel.kind)" v-slot="{ id }" field="address" :label="addressWords(channel.kind)" required>
       <el-input :id="id" v-model="model.address" />
     </FormField>
-    <p v-else>消息发到机器人所在的群。</p>
+    <p v-else>消息将发送到机器人所在的群。</p>
     <FormField v-if="isText(channel.kind)" v-slot="{ id }" field="kind" label="消息类别"
-      hint="短信和真的一样，带这类消息最近一条的编号（还没有的用示例），请发给自己。要用的类别最好各试一次。">
+      hint="测试短信与正式短信相同，附带此类消息最近一条的编号（如无则使用示例），请发送给本人。建议对所用类别各测试一次。">
       <el-select :id="id" v-model="model.kind"><el-option v-for="one in templates.data.value" :key="one.kind" :value="one.kind" :label="one.name" /></el-select>
     </FormField>
-    <FormField v-else-if="customTemplates.length" v-slot="{ id }" field="kind" label="所用模板" hint="机器人要求关键词的，请用改过的模板各试一次。">
+    <FormField v-else-if="customTemplates.length" v-slot="{ id }" field="kind" label="所用模板" hint="如机器人要求关键词，请用修改后的模板各测试一次。">
       <el-select :id="id" v-model="model.kind">
         <el-option value="" label="通用模板" /><el-option v-for="one in customTemplates" :key="one.kind" :value="one.kind" :label="one.name" />
       </el-select>

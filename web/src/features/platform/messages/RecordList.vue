@@ -15,7 +15,7 @@ async function resend(row: MessageRow, reload: () => Promise<void>) {
 <template>
   <ListPage name="messages" path="/api/messages/records" search-for="编号、收件人、通道" :by-division="false"
     :initial="{ channelId: '', from: '', to: '' }" :row-title="row => row.number"
-    :empty="{ title: '暂无外发消息', detail: '有人订阅的督办、值守、报告事项发生时，消息会记在这里：发了没有、试了几次、为什么没有送达。' }">
+    :empty="{ title: '暂无外发消息', detail: '有人订阅的督办、值守、报告事项发生时，在此记录消息的发送状态、尝试次数和未送达原因。' }">
     <template #filters="{ filter }"><DayRange v-model:from="filter.from" v-model:to="filter.to" /></template>
     <template #row-actions="{ row, reload }">
       <el-button v-if="!['sent', 'delivered'].includes(row.state) && !row.test" size="small" @click="resend(row, reload)">

@@ -16,7 +16,7 @@ function fitFields(filled: FormValues): FieldOverrides {
   return {
     channelId: {
       choices: Object.fromEntries(channels.map(one => [one.id, `${plainText(one.name)}（${one.kindWord}${one.enabled ? '' : '，停用'}）`])),
-      hint: channels.length ? '' : '暂无可用的通道，请系统管理员先建立。',
+      hint: channels.length ? '' : '暂无可用的通道，请联系系统管理员建立。',
     },
     group: props.group ? { required: true } : null, division: props.group ? { required: true, kind: 'division' } : null,
     address: chosen && !chosen.robot ? { label: addressWords(chosen.kind), required: true } : { when: () => false },

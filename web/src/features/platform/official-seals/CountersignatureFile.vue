@@ -13,7 +13,7 @@ const id = String(useRoute().params.id)
     :state="it => words.CountersignatureState[it.state]" :looks="{ sign: { primary: true } }"
     :facts="it => [['签名人', `${it.signer}（${it.capacity}）`], ['提请', `${it.askedBy} ${shortText(it.askedAt)}`], ['理由', it.reason]]">
     <template #default="{ thing }">
-      <p v-if="thing.capacity === '机关负责人' && thing.title === '行政检查审批表'" class="hint">签名即表示同意实施检查，签名页上将这样写明。</p>
+      <p v-if="thing.capacity === '机关负责人' && thing.title === '行政检查审批表'" class="hint">签名即表示同意实施检查，签名页上将予以载明。</p>
       <PaperToRead :id="thing.paperId"><RouterLink to="/signature">我的签名 ›</RouterLink></PaperToRead>
     </template>
   </WorkflowPage>

@@ -6,7 +6,7 @@ import SigningKeys from '../signing/SigningKeys.vue'
 <template>
   <div>
     <PageTitle />
-    <p class="hint gap-around">密钥有了证书以后，到<RouterLink to="/official-seals">电子印章</RouterLink>登记印章并选用它。</p>
+    <p class="hint gap-around">密钥取得证书后，请到<RouterLink to="/official-seals">电子印章</RouterLink>登记印章并选用该密钥。</p>
     <SigningKeys />
   </div>
 </template>

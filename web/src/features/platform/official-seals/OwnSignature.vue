@@ -26,7 +26,7 @@ watch(() => files.value[0], async picture => {
   files.value = []
 })
 async function remove() {
-  if (!await confirmAction('删除后，新的审批表上只印您的姓名；已经制作的文书不变。', '删除签名')) return
+  if (!await confirmAction('删除后，新的审批表上仅打印您的姓名；已制作的文书不变。', '删除签名')) return
   await perform(() => call('DELETE', '/api/my/signature'), '已删除')
   await load.reload()
 }
@@ -37,17 +37,17 @@ async function remove() {
     <template #default="{ data }">
       <section class="own card">
         <PageTitle />
-        <p class="hint">您本人登录后审批、签名时，它会印在您的意见旁。别人不能替您设置；更换后，已经制作的文书不变。</p>
+        <p class="hint">您本人登录后审批、签名时，签名将印在您的意见旁。他人无法代为设置；更换后，已制作的文书不变。</p>
         <p v-if="data.picture && data.savedAt" class="kept in-row-wide">
           <img :src="`data:image/png;base64,${data.picture}`" alt="现在的签名">
           <span class="hint">{{ shortText(data.savedAt) }} 保存</span>
           <el-button :disabled="!!heldBack(uploads)" @click="remove">删除签名</el-button>
           <span class="hint">{{ heldBack(uploads) }}</span>
         </p>
-        <p v-else>暂无签名，审批表上只印您的姓名。</p>
+        <p v-else>暂无签名，审批表上仅打印您的姓名。</p>
         <h2>{{ data.picture ? '重新书写' : '书写签名' }}</h2>
         <SignaturePad :key="data.savedAt ?? ''" :send="save" />
-        <h2>或者上传写在白纸上的签名照片</h2>
+        <h2>或上传写在白纸上的签名照片</h2>
         <FileUpload v-model="files" :multiple="false" />
       </section>
     </template>

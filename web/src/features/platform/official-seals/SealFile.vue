@@ -18,7 +18,7 @@ useLive('official-seals', () => void lookAgain())
 const editedSeal = shallowRef<EntityDetails<Seal>>()
 const isFormOpen = ref(false)
 const joinNames = (people: readonly { name: string }[]) => people.map(one => one.name).join('、')
-const looks = { enable: { primary: true, confirm: '启用后，须送达的文书自动申请用印；没有盖章的文书不能电子送达。' }, retire: { danger: true } }
+const looks = { enable: { primary: true, confirm: '启用后，须送达的文书自动申请用印；未盖章的文书不能电子送达。' }, retire: { danger: true } }
 
 const certificateText = (it?: Schemas['CertificateView'] | null) => it && `${it.subject}，${it.trial ? '' : `${it.issuer} 颁发，`}${dateText(it.notAfter)} 到期`
 
@@ -41,11 +41,11 @@ function facts(seal: Seal) {
     :state="seal => words.OfficialSealState[seal.state]" :own-forms="['change']" @act="(_, file) => { editedSeal = file; isFormOpen = true }">
     <template #default="{ thing, reload }">
       <p v-for="warning in condition?.warnings" :key="warning" class="box-caution gap-above" role="alert">{{ plainText(warning) }}</p>
-      <p v-if="condition?.certificate?.trial || condition?.pdfCertificate?.trial" class="box-caution gap-above">现在用的是试用（自签名）证书，只供演练。正式办案前请换成电子认证机构颁发的证书。</p>
+      <p v-if="condition?.certificate?.trial || condition?.pdfCertificate?.trial" class="box-caution gap-above">当前使用试用（自签名）证书，仅供演练。正式办案前请更换为电子认证机构颁发的证书。</p>
       <p v-if="condition?.issued?.selfMade === false" class="hint origin gap-above">制章人的签名已通过验证。本系统不查询制章人的资格和印章是否已被注销，请凭印章编码向制章单位核对。</p>
-      <p v-else-if="condition" class="box-caution gap-above">这是自制印章，不是制章单位制发的。正式办案前请向省、市电子印章系统申领，再由局领导点“修改”导入。</p>
+      <p v-else-if="condition" class="box-caution gap-above">该印章为自制印章，非制章单位制发。正式办案前请向省、市电子印章系统申领，再由局领导点击“修改”导入。</p>
       <p v-if="condition?.issued && (!thing.name.includes(thing.agencyName) || /财务|合同|发票/.test(thing.name))" class="box-caution gap-above" role="alert">
-        这枚印章叫“{{ thing.name }}”，可能不是{{ thing.agencyName }}的公章。执法文书须加盖本机关的印章，请核对下面的图样；导入错了的，请点“修改”。
+        该印章名为“{{ thing.name }}”，可能不是{{ thing.agencyName }}的公章。执法文书须加盖本机关的印章，请核对下方图样；如导入有误，请点击“修改”。
       </p>
       <div v-if="condition?.picture" class="in-row-wide gap-above">
         <img :src="`data:image/png;base64,${condition.picture}`" alt="印章图样">

@@ -22,12 +22,12 @@ const isLoaded = ref(false)
 const model = ref(initialForm())
 const agency = computed(() => agencies.value.find(one => one.id === model.value.agencyId))
 const roles = [
-  { field: 'keeperIds', label: '保管人', hint: '其中任何一人都可以盖章，建议选两人互相替班。检查通知书事先保密，请把派发任务的执法负责人选在内。' },
-  { field: 'approverIds', label: '用印审批人', hint: '其中任何一人批准即可；他本人签发的文书不用再批。不能同时是保管人。' },
+  { field: 'keeperIds', label: '保管人', hint: '其中任何一人均可盖章，建议选择两人互为替补。检查通知书事先保密，请将派发任务的执法负责人选在内。' },
+  { field: 'approverIds', label: '用印审批人', hint: '其中任何一人批准即可；其本人签发的文书无需再次批准。不得兼任保管人。' },
 ] as const
 const formats = [
-  { field: 'keyId', label: 'OFD 签名密钥', hint: '选国密 SM2 密钥；导入印章的，须是申领印章时所用的那一把。' },
-  { field: 'pdfKeyId', label: 'PDF 签名密钥', hint: '选 RSA 密钥。只是试用的，两处可以选同一把试用密钥。' },
+  { field: 'keyId', label: 'OFD 签名密钥', hint: '请选择国密 SM2 密钥；如导入印章，须为申领印章时所用的密钥。' },
+  { field: 'pdfKeyId', label: 'PDF 签名密钥', hint: '请选择 RSA 密钥。如仅为试用，两处可选同一把试用密钥。' },
 ] as const
 const selfMade = computed(() => model.value.picture === 'keep' ? !props.issued : model.value.picture !== 'import')
 const sealFile = shallowRef<File>()
@@ -69,7 +69,7 @@ const keyText = ({ name, algorithm, certificate }: Schemas['SigningKeyView']) =>
 
 function check(): Record<string, string[]> {
   if (model.value.picture === 'import' && !sealFile.value) return { issuedFile: ['请选择印章文件'] }
-  if (sealFile.value && sealFile.value.size > 1024 * 1024) return { issuedFile: ['文件超过 1 MB，不像是印章文件，请重新选择'] }
+  if (sealFile.value && sealFile.value.size > 1024 * 1024) return { issuedFile: ['文件超过 1 MB，疑似不是印章文件，请重新选择'] }
   return model.value.picture === 'upload' && !model.value.files.length ? { pictureFileId: ['请上传印章图样'] } : {}
 }
 
@@ -87,21 +87,21 @@ async function save() {
 
 <template>
   <ActionDialog v-model="model" :open="open && isLoaded" :title="seal ? '修改印章' : '登记印章'" verb="保存" :save="save" :check="check"
-    :next="seal ? '已经盖章的文书不变。' : '保存后试盖样张，再启用。'" @update:open="open = $event" @done="emit('done', savedId)">
-    <FormField v-if="!seal" v-slot="{ id }" field="agencyId" label="所属机关" required hint="选文书落款上的机关。">
+    :next="seal ? '已盖章的文书不变。' : '保存后试盖样张，再启用。'" @update:open="open = $event" @done="emit('done', savedId)">
+    <FormField v-if="!seal" v-slot="{ id }" field="agencyId" label="所属机关" required hint="请选择文书落款上的机关。">
       <el-select :id="id" v-model="model.agencyId" no-data-text="请先在开通向导中登记机关" :options="agencies" :props="{ value: 'id', label: 'name' }" />
     </FormField>
     <FormField v-for="format in formats" :key="format.field" v-slot="{ id }" v-bind="format" required>
       <el-select v-if="keys.length" :id="id" v-model="model[format.field]">
         <el-option v-for="key in keys" :key="key.id" :value="key.id" :label="keyText(key)" />
       </el-select>
-      <RouterLink v-else :id="id" to="/signing-keys" @click="open = false">暂无密钥，先去添加 ›</RouterLink>
+      <RouterLink v-else :id="id" to="/signing-keys" @click="open = false">暂无密钥，去添加 ›</RouterLink>
     </FormField>
     <FormField v-for="role in roles" :key="role.field" v-slot="{ id }" v-bind="role" required>
       <el-select :id="id" v-model="model[role.field]" multiple filterable placeholder="选择人员"
         :options="agency?.people" :props="{ value: 'id', label: 'name' }" />
     </FormField>
-    <FormField v-slot="{ id }" field="picture" label="印章来源" required :hint="selfMade ? '用图片做成的印章，在盖章的文件和核验结果中标为“自制印章”。' : undefined">
+    <FormField v-slot="{ id }" field="picture" label="印章来源" required :hint="selfMade ? '用图片制作的印章，在盖章的文件和核验结果中标为“自制印章”。' : undefined">
       <el-radio-group :id="id" v-model="model.picture" aria-label="印章来源">
         <el-radio v-if="seal" value="keep">不更换</el-radio>
         <el-radio value="import">导入制发的印章</el-radio>
@@ -110,11 +110,11 @@ async function save() {
       </el-radio-group>
     </FormField>
     <FormField v-if="model.picture === 'import'" v-slot="{ id }" field="issuedFile" label="印章文件" required
-      hint="省、市电子印章系统制发的文件，一般是 .esl。名称、图样和大小都从中读出。">
+      hint="省、市电子印章系统制发的文件，一般为 .esl。名称、图样和大小均从中读取。">
       <FileChoice :id="id" accept="" @chosen="sealFile = $event" />
     </FormField>
     <FormField v-if="model.picture === 'upload' || model.picture === 'import'" v-slot="{ id }" field="pictureFileId" label="印章图样" :required="selfMade"
-      :hint="selfMade ? undefined : '一般不用上传，保存时提示需要的再传。'">
+      :hint="selfMade ? undefined : '一般无需上传，保存时如有提示再上传。'">
       <FileUpload :id="id" v-model="model.files" :multiple="false" />
     </FormField>
     <FormField v-if="model.picture === 'draw'" v-slot="{ id }" field="lowerLine" label="下排文字">

@@ -6,7 +6,7 @@ import SealForm from './SealForm.vue'
 
 const session = useSession()
 const open = ref(false)
-const empty = { title: '暂无电子印章', detail: '由局领导先添加签名密钥，再登记印章。启用以前，文书须打印后加盖实物印章。' }
+const empty = { title: '暂无电子印章', detail: '由局领导先添加签名密钥，再登记印章。启用前，文书须打印后加盖实物印章。' }
 </script>
 
 <template>

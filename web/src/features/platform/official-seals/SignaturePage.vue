@@ -16,7 +16,7 @@ const overrides = { personId: { kind: 'choice', control: { is: ReaderSelect, tak
 <template>
   <PaperSheet v-if="data?.sheet" v-bind="data.sheet" class="signatures" />
   <p v-if="data?.mayAsk" class="ask no-print">
-    <RequestButton path="/api/countersignatures" word="请同事签名" verb="发给他" secondary next="他在待办中签名，签名页随文书入卷。" :overrides="overrides" :extra-body="{ paperId }"
+    <RequestButton path="/api/countersignatures" word="请同事签名" verb="发送给此人" secondary next="此人在待办中签名，签名页随文书入卷。" :overrides="overrides" :extra-body="{ paperId }"
       @done="reload()" />
   </p>
 </template>

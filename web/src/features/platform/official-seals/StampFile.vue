@@ -19,7 +19,7 @@ const facts = (it: Schemas['ReadStampRequestsRow']) => [
 
 function describeForm({ paperId }: Schemas['ReadStampRequestsRow'], act: string) {
   const overrides: FieldOverrides = { personId: { kind: 'choice', control: { is: ReaderSelect, takes: () => ({ paperId }) } } }
-  return act === 'nameStandIn' ? { title: '指定盖章人', verb: '指定', next: '只对这一份文书有效。', overrides } : undefined
+  return act === 'nameStandIn' ? { title: '指定盖章人', verb: '指定', next: '仅对本文书有效。', overrides } : undefined
 }
 </script>
 

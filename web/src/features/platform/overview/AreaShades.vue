@@ -24,7 +24,7 @@ const isDark = (code: string) => Number(/^rgb\((\d+)/.exec(props.shades[code] ??
 </script>
 
 <template>
-  <svg v-if="shapes.length" :viewBox="`0 0 ${box.width.toFixed(0)} ${box.height.toFixed(0)}`" role="img" aria-label="各县区超限小时的多少，边界仅作示意">
+  <svg v-if="shapes.length" :viewBox="`0 0 ${box.width.toFixed(0)} ${box.height.toFixed(0)}`" role="img" aria-label="各区县高于限值的小时数，边界仅作示意">
     <g v-for="one in shapes" :key="one.code" @click="emit('pick', one.code)">
       <path :d="one.path" :fill="shades[one.code] ?? '#eef2f0'" />
       <text v-if="one.at" :x="one.at[0]" :y="one.at[1]" :font-size="box.width / 15" :class="{ light: isDark(one.code) }">{{ one.name }}</text>

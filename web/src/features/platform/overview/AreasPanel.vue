@@ -17,7 +17,7 @@ const load = useLoad(() => get('/api/overview/areas', divisions.scope))
 watch(() => divisions.scope, () => load.reload())
 useLive('verdicts', () => void load.reload(), 10_000)
 
-const titles = { division: '各县区', enterprise: '各企业', outlet: '各排放口' }
+const titles = { division: '各区县', enterprise: '各企业', outlet: '各排放口' }
 const title = computed(() => titles[load.data.value?.part ?? 'division'])
 const rows = computed(() => (load.data.value?.rows ?? []).slice(0, 7))
 const maxHours = computed(() => Math.max(1, ...rows.value.map(row => row.over.value ?? 0)))
@@ -42,7 +42,7 @@ const hasValues = (column: 'before' | 'onTime') => rows.value.some(row => row[co
         <table>
           <thead>
             <tr>
-              <th /><th scope="col" colspan="2">超限小时</th><th v-if="hasValues('before')" scope="col">增减</th>
+              <th /><th scope="col" colspan="2">高于限值小时数</th><th v-if="hasValues('before')" scope="col">增减</th>
               <th scope="col">传输率</th><th v-if="hasValues('onTime')" scope="col">按时反馈</th>
             </tr>
           </thead>

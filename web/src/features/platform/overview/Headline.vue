@@ -7,10 +7,10 @@ const props = defineProps<{ now: Answer<'/api/overview/today'>, as?: string }>()
 const clauses = computed(() => {
   const { over, unjudged, overdue, compared } = props.now
   const parts: { text: string, figure?: { path: string, definition: string }, tone?: string }[] = []
-  if (over.value) parts.push({ text: `${over.value} 个排放口正在超过限值`, figure: over, tone: 'bad' })
-  if (unjudged.value) parts.push({ text: `${unjudged.value} 个排放口有数据没有判定`, figure: unjudged, tone: 'near' })
-  if (!parts.length) parts.push({ text: compared ? '现在没有排放口超过限值' : '现在没有可以和限值比较的小时值' })
-  return [...parts, overdue.value ? { text: `${overdue.value} 件督办逾期未反馈`, figure: overdue } : { text: '没有逾期的督办' }] as typeof parts
+  if (over.value) parts.push({ text: `${over.value} 个排放口当前高于限值`, figure: over, tone: 'bad' })
+  if (unjudged.value) parts.push({ text: `${unjudged.value} 个排放口有数据未判定`, figure: unjudged, tone: 'near' })
+  if (!parts.length) parts.push({ text: compared ? '当前无排放口高于限值' : '当前无可与限值比较的小时值' })
+  return [...parts, overdue.value ? { text: `${overdue.value} 件督办逾期未反馈`, figure: overdue } : { text: '暂无逾期的督办' }] as typeof parts
 })
 </script>
 

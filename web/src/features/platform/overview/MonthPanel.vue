@@ -26,7 +26,7 @@ const spanOf = (from: string, to: string) => {
 </script>
 
 <template>
-  <OverviewPanel title="近 30 天超限小时" :load="load" to="/verdicts?over=true" more="超限小时" :waits-for="waitsFor">
+  <OverviewPanel title="近 30 天高于限值的小时数" :load="load" to="/verdicts?over=true" more="高于限值小时数" :waits-for="waitsFor">
     <template #head><span class="legend"><i class="air" />废气 <i class="water" />废水</span></template>
     <template #default="{ data }">
       <div class="plot">
@@ -39,8 +39,8 @@ const spanOf = (from: string, to: string) => {
           <template v-for="(day, at) in data.days" :key="day.day">
             <component :is="day.behind ? 'RouterLink' : 'span'" :to="day.behind?.path" class="day"
               :class="{ today: at === data.days.length - 1, none: !day.behind }"
-              :title="day.behind ? `${monthAndDay(day.day)}：废气 ${day.air}，废水 ${day.water}` : `${monthAndDay(day.day)}：没有数据`"
-              :aria-label="`${monthAndDay(day.day)} 超限 ${day.air + day.water} 小时`">
+              :title="day.behind ? `${monthAndDay(day.day)}：废气 ${day.air}，废水 ${day.water}` : `${monthAndDay(day.day)}：无数据`"
+              :aria-label="`${monthAndDay(day.day)} 高于限值 ${day.air + day.water} 小时`">
               <b v-if="at === data.days.length - 1" :class="{ fine: !(day.air + day.water) }">{{ day.air + day.water }}</b>
               <i class="water" :style="{ height: percentOf(day.water) }" /><i class="air" :style="{ height: percentOf(day.air) }" />
             </component>

@@ -43,7 +43,7 @@ const nameOf = (code: string) => load.data.value?.columns.find(one => one.code =
 </script>
 
 <template>
-  <OverviewPanel title="离限值最近的排放口" hint="点为现在，横线为 24 小时范围" :load="load" to="/readings/latest" more="实时数据" :waits-for="waitsFor">
+  <OverviewPanel title="最接近限值的排放口" hint="圆点：当前值；横线：24 小时范围" :load="load" to="/readings/latest" more="实时数据" :waits-for="waitsFor">
     <template #default>
       <div class="scale" aria-hidden="true">
         <span class="axis"><i :style="{ left: positionOf(0) }">0</i><i :style="{ left: positionOf(.5) }">50%</i><i :style="{ left: positionOf(1) }"
@@ -67,7 +67,7 @@ const nameOf = (code: string) => load.data.value?.columns.find(one => one.code =
             :class="{ bad: share > 1 }">{{ shortNumber(value.value!) }}</b> /{{ value.lower === null ? '' : `${value.lower}-` }}{{ value.limit }}</span>
         </li>
       </ol>
-      <p v-if="rows.length === 0" class="none">最近一小时没有可比的数值。</p>
+      <p v-if="rows.length === 0" class="none">最近一小时无可比数值。</p>
     </template>
   </OverviewPanel>
 </template>

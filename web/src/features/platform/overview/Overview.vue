@@ -30,15 +30,15 @@ const todayLabel = computed(() => `${monthAndDay(today())} 周${'一二三四五
   <div v-if="choices.noLoggers" class="card">
     <h1>本局不接收自动监测数据</h1>
     <p>
-      这一页汇总自动监测和督办的情况，登记第一台监测设备后显示。今天要办的事在<RouterLink to="/">我的待办</RouterLink>，检查和办案的数字在<RouterLink
+      本页汇总自动监测和督办的情况，登记第一台监测设备后显示。今日待办事项见<RouterLink to="/">我的待办</RouterLink>，检查和办案的数据见<RouterLink
         to="/analysis">执法统计</RouterLink>。
     </p>
   </div>
   <div v-else class="overview">
     <header>
-      <h1 v-if="hasNoOutlets">暂无排放口联网，三步就能看到数据</h1>
+      <h1 v-if="hasNoOutlets">暂无排放口联网，完成以下三步即可查看数据</h1>
       <Headline v-else-if="overview" :now="overview" />
-      <h1 v-else-if="load.problem.value">未能读取今天的情况：{{ load.problem.value.title }}</h1>
+      <h1 v-else-if="load.problem.value">未能读取今日情况：{{ load.problem.value.title }}</h1>
       <i v-else class="bone" aria-label="正在读取" />
       <span class="stamp">
         {{ todayLabel }} · {{ divisions.chosenName }}<template
@@ -48,11 +48,11 @@ const todayLabel = computed(() => `${monthAndDay(today())} 周${'一二三四五
     </header>
     <StartHere v-if="hasNoOutlets" />
     <NearLimits v-else class="tall" />
-    <TodayPanel :load="load" :waits-for="placeholder('接入满一周后，和平日比较')" />
-    <NearLimits v-if="hasNoOutlets" waits-for="有了小时值，最危险的排在最前" />
-    <MonthPanel :waits-for="placeholder('每天一根柱，点开看是哪些小时')" />
-    <StagesPanel :waits-for="placeholder('第一张督办单发出后，看每一步用了几天')" />
-    <AreasPanel :waits-for="placeholder('超限、传输和反馈放在一起比')" />
+    <TodayPanel :load="load" :waits-for="placeholder('接入满一周后，可与平日比较')" />
+    <NearLimits v-if="hasNoOutlets" waits-for="收到小时值后，按超标风险排序" />
+    <MonthPanel :waits-for="placeholder('按日显示，点击可查看具体小时')" />
+    <StagesPanel :waits-for="placeholder('第一张督办单发出后，可查看各环节用时')" />
+    <AreasPanel :waits-for="placeholder('对比高于限值、传输和反馈情况')" />
   </div>
 </template>
 

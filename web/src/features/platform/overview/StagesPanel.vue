@@ -38,7 +38,7 @@ function trendOf({ days, daysBefore }: Stage) {
             class="count"><small>{{ stage.reached.title }}</small><b>{{ stage.reached.value }}</b></RouterLink>
           <div class="flow">
             <i class="bar" :style="{ height: `${heightOf(stage)}%` }" />
-            <span v-if="data[at + 1]?.days !== null && data[at + 1]" class="days" title="到下一步通常用的天数"
+            <span v-if="data[at + 1]?.days !== null && data[at + 1]" class="days" title="至下一环节的通常用时（天）"
               :class="{ slow: trendOf(data[at + 1]!)?.slow }"><small>通常间隔</small>{{ daysText(data[at + 1]!.days!) }}</span>
           </div>
           <div class="waits">

@@ -4,9 +4,9 @@ import { useSession } from '@/frame/session'
 /** The first steps for an installation without a logger, shown in place of the work to be done. */
 const session = useSession()
 const steps = [
-  { title: '登记企业和排放口', detail: '从现有的表格导入，或者逐家新增', permission: 'editSources', path: '/sources/import', act: '导入表格' },
-  { title: '登记数采仪', detail: '填设备编号，企业把上传地址改为本平台', permission: 'manageMonitors', path: '/sources', act: '打开企业' },
-  { title: '看到第一组数据', detail: '接通后约一分钟，这一页自己更新' },
+  { title: '登记企业和排放口', detail: '从现有的表格导入，或逐家新增', permission: 'editSources', path: '/sources/import', act: '导入表格' },
+  { title: '登记数采仪', detail: '填写设备编号，由企业将上传地址改为本平台', permission: 'manageMonitors', path: '/sources', act: '打开企业' },
+  { title: '收到第一组数据', detail: '接通后约一分钟，本页自动更新' },
 ]
 </script>
 

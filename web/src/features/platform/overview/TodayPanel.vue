@@ -33,7 +33,7 @@ const rangeText = (one: Measure) => {
 </script>
 
 <template>
-  <OverviewPanel title="今日与平日对比" :hint="load.data.value?.days.length ? `灰带为近 ${load.data.value.days.length} 周同一天的常见范围` : undefined" :load="load"
+  <OverviewPanel title="今日与平日对比" :hint="load.data.value?.days.length ? `灰色区域为近 ${load.data.value.days.length} 周同一天的常见范围` : undefined" :load="load"
     :waits-for="waitsFor">
     <template #default="{ data }">
       <RouterLink v-for="one in data.measures" :key="one.key" :to="one.behind.path" class="row" :title="one.behind.definition">

@@ -27,7 +27,7 @@ const largestMb = 20
 const isWithdrawn = computed(() => paper.value?.cancelled || sealCheck.value?.annulled)
 const heading = computed(() => {
   if (paper.value?.cancelled) return '文书属实，但已作废'
-  if (sealCheck.value?.annulled) return '文件完整，但这次盖章已被撤销'
+  if (sealCheck.value?.annulled) return '文件完整，但本次盖章已被撤销'
   if (sealCheck.value) return `文件完整，由本机关盖章${sealCheck.value.signer?.trial ? '（试用证书）' : ''}${paper.value?.corrections.length ? '，已有补正' : ''}`
   return paper.value?.loggedAt ? '文书属实，已进入存证日志' : '文书属实'
 })
@@ -54,7 +54,7 @@ async function check() {
   })
 }
 const checkSealed = (chosenFile: File) => runCheck(async () => {
-  if (chosenFile.size > largestMb * 1024 * 1024) problem.value = `文件超过 ${largestMb} MB，不能上传。请核对是否选错了文件，或者改用核验码。`
+  if (chosenFile.size > largestMb * 1024 * 1024) problem.value = `文件超过 ${largestMb} MB，无法上传。请核对是否选错文件，或改用核验码。`
   else sealCheck.value = await postBytes('/api/public/papers/check-file', chosenFile)
   paper.value = sealCheck.value?.paper ?? undefined
 })
@@ -64,19 +64,19 @@ onMounted(check)
 
 <template>
   <h1>文书核验</h1>
-  <p class="hint">扫描文书左上角的核验码即可到达本页。本页只说明这份文书是否由本系统制作、是否已进入存证日志，不显示当事人和文书内容。</p>
+  <p class="hint">扫描文书左上角的核验码即可打开本页。本页仅说明该文书是否由本系统制作、是否已进入存证日志，不显示当事人和文书内容。</p>
   <fieldset :disabled="busy">
     <legend>核验盖有电子印章的文件</legend>
-    <p class="hint">选择收到的 PDF 或者 OFD 原文件（不超过 {{ largestMb }} MB）。文件只用于这次核验，不会保存。</p>
+    <p class="hint">选择收到的 PDF 或 OFD 原文件（不超过 {{ largestMb }} MB）。文件仅用于本次核验，不会保存。</p>
     <!-- Phones do not offer a file whose type they do not know, such as OFD, when the choice is restricted. -->
     <FileChoice id="sealed" accept="" @chosen="checkSealed" />
     <p v-if="busy" class="hint">正在核验…</p>
   </fieldset>
   <form @submit.prevent="check">
-    <strong>或者用核验码</strong>
+    <strong>或使用核验码</strong>
     <label for="number">文号（不编号的文书留空）</label>
     <input id="number" v-model="number" type="text" autocomplete="off" placeholder="例如：演环罚〔2026〕1号">
-    <label for="digest">内容摘要（核验码中的 32 位十六进制数）</label>
+    <label for="digest">内容校验值（核验码中的 32 位十六进制数）</label>
     <div class="line">
       <input id="digest" v-model="digest" type="text" autocomplete="off" spellcheck="false" class="mono grow">
       <button type="submit" :disabled="busy || !digest.trim()">{{ busy ? '正在核验…' : '核验' }}</button>
@@ -89,7 +89,7 @@ onMounted(check)
   </section>
   <section v-else-if="paper" ref="result" class="card" :class="isWithdrawn ? 'wrong' : 'right'" role="status">
     <h2>{{ heading }}</h2>
-    <p v-if="sealCheck">{{ sealCheck.message }}<strong v-if="isWithdrawn" class="bad">请不要再使用这个文件，并向制作机关询问。</strong></p>
+    <p v-if="sealCheck">{{ sealCheck.message }}<strong v-if="isWithdrawn" class="bad">请停止使用该文件，并向制作机关咨询。</strong></p>
     <dl class="term-list gap-around">
       <dt>文书</dt>
       <dd>{{ paper.title }}</dd>
@@ -111,21 +111,21 @@ onMounted(check)
         存入，<RouterLink v-if="typeof paper.logIndex === 'number'" :to="`/proof?index=${paper.logIndex}`">日志第 {{ paper.logIndex }} 条（在浏览器中核验）</RouterLink>
         <template v-else>等待下一个检查点，通常不超过一分钟</template>
       </dd>
-      <dd v-else>没有找到存证条目</dd>
+      <dd v-else>未找到存证条目</dd>
       <template v-if="paper.corrections.length"><dt>补正</dt><dd>已有补正：{{ paper.corrections.join('、') }}，须一并阅读</dd></template>
       <template v-if="!sealCheck">
         <dt>与之相符的核验码</dt>
         <dd class="mono">{{ checkedDigest }}</dd>
-        <dt>{{ paper.isDocx ? '电子文件摘要' : '存证文本的摘要' }}</dt>
+        <dt>{{ paper.isDocx ? '电子文件校验值' : '存证文本的校验值' }}</dt>
         <dd class="mono">{{ paper.fileSha256 }}</dd>
       </template>
     </dl>
-    <p class="hint">文书所载的决定后来是否被变更或者撤销，本页不作说明，请向制作机关询问。</p>
+    <p class="hint">文书所载的决定后来是否被变更或撤销，本页不作说明，请向制作机关咨询。</p>
     <template v-if="paper.isDocx && !sealCheck">
-      <p>手中有电子文件（Word 文档）的，可在此比对；文件不会上传。</p>
+      <p>如持有电子文件（Word 文档），可在此比对；文件不会上传。</p>
       <FileChoice id="file" accept=".docx" @chosen="hashFile" />
       <p v-if="file" role="status"
-        :class="fileMatches ? 'good' : 'bad'">{{ fileMatches ? '相符：与制作时的文件逐字节相同。' : '不符：这个文件与制作时的文件不同。打印、另存或者编辑过的文件会不同，请以原件为准。' }}</p>
+        :class="fileMatches ? 'good' : 'bad'">{{ fileMatches ? '相符：与制作时的文件逐字节相同。' : '不符：该文件与制作时的文件不同。打印、另存或编辑过的文件会不同，请以原件为准。' }}</p>
     </template>
   </section>
 </template>

@@ -23,7 +23,7 @@ const { data: lists } = useLoad(() => get('/api/dictionaries'))
           <dt>来源</dt><dd>{{ one.origin }} <RouterLink v-if="one.digest" :to="`/rules/${one.digest}`">规则文件 ›</RouterLink></dd>
           <dt>修改方法</dt><dd>{{ one.change }}</dd>
         </dl>
-        <p v-if="!filter.dictionary" class="hint">选一个字典，看它的来源和修改办法。企业标签、案件标签、检查清单和文书模板在各自的页面上修改。</p>
+        <p v-if="!filter.dictionary" class="hint">选择字典，可查看其来源和修改办法。企业标签、案件标签、检查清单和文书模板在各自的页面上修改。</p>
       </div>
     </template>
     <template #cell-code="{ row }"><span class="code">{{ row.code }}</span></template>

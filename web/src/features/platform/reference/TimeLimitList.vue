@@ -8,7 +8,7 @@ import { tabsOf } from '@/ui/list/columns'
   <ListPage name="time-limits" path="/api/time-limits" row-key="key" :states="tabsOf(words.LimitOwner)" :by-division="false"
     search-for="事项、起算、依据" :row-title="row => row.name"
     :looks="{ trust: { kind: 'state', words: words.Provenance, text: row => row.provenance } }">
-    <template #above><p class="hint note inset">今天有效的时限。法定期限随法规文件更新；“工作时限”是本系统的设置，不是法定期限。</p></template>
+    <template #above><p class="hint note inset">现行有效的时限。法定期限随法规文件更新；“工作时限”是本系统的设置，不是法定期限。</p></template>
     <template #drawer="{ row, close }">
       <el-descriptions :column="1" border size="small">
         <el-descriptions-item label="时限">{{ row.limit }}</el-descriptions-item>

@@ -28,9 +28,9 @@ async function save() {
   }
 }
 const check = (now: typeof model.value) => ({
-  current: now.current || skipsCurrent.value ? undefined : ['请填写原口令'],
-  password: newPasswordFaults(now.password) ?? (now.password === now.current ? ['新口令不能与原口令相同'] : undefined),
-  again: now.again === now.password || !asksTwice.value ? undefined : ['两次填写的口令不一致'],
+  current: now.current || skipsCurrent.value ? undefined : ['请填写原密码'],
+  password: newPasswordFaults(now.password) ?? (now.password === now.current ? ['新密码不能与原密码相同'] : undefined),
+  again: now.again === now.password || !asksTwice.value ? undefined : ['两次填写的密码不一致'],
 })
 const returnPath = () => (typeof route.query.then === 'string' && /^\/(?!\/)/.test(route.query.then) ? route.query.then : '/')
 
@@ -38,7 +38,7 @@ onMounted(async () => { if (!await session.find()) await router.replace({ path: 
 
 async function onSaved() {
   await session.refresh()
-  showSuccess('口令已修改，其他登录和个人令牌已结束')
+  showSuccess('密码已修改，其他登录和个人令牌已结束')
   await router.push(returnPath())
 }
 
@@ -51,16 +51,16 @@ async function cancel() {
 <template>
   <main class="password card">
     <!-- No draft: a password must not stay on this machine. -->
-    <FormPage v-model="model" name="" title="修改口令" :save="save" :check="check" verb="修改" next="修改后，本账号的其他登录和个人令牌立即失效。" @saved="onSaved" @cancel="cancel">
-      <p v-if="isChangeDue" class="due" role="status">首次登录、口令被重设或到期后，须先修改口令才能继续使用。</p>
+    <FormPage v-model="model" name="" title="修改密码" :save="save" :check="check" verb="修改" next="修改后，本账号的其他登录和个人令牌立即失效。" @saved="onSaved" @cancel="cancel">
+      <p v-if="isChangeDue" class="due" role="status">首次登录、密码被重设或到期后，须先修改密码才能继续使用。</p>
       <p class="hint">账号：{{ session.name }}</p>
-      <FormField v-if="!skipsCurrent" v-slot="{ id }" field="current" label="原口令" required>
+      <FormField v-if="!skipsCurrent" v-slot="{ id }" field="current" label="原密码" required>
         <el-input :id="id" v-model="model.current" type="password" show-password autocomplete="current-password" />
       </FormField>
-      <FormField v-slot="{ id }" field="password" label="新口令" required :hint="`${session.session?.passwordRule ?? ''}不能含登录名、姓名、单位名称，不能与最近用过的相同。`">
+      <FormField v-slot="{ id }" field="password" label="新密码" required :hint="`${session.session?.passwordRule ?? ''}不能含登录名、姓名、单位名称，不能与最近使用过的密码相同。`">
         <el-input :id="id" v-model="model.password" type="password" show-password autocomplete="new-password" />
       </FormField>
-      <FormField v-if="asksTwice" v-slot="{ id }" field="again" label="再填一次新口令" required>
+      <FormField v-if="asksTwice" v-slot="{ id }" field="again" label="再次输入新密码" required>
         <el-input :id="id" v-model="model.again" type="password" show-password autocomplete="new-password" />
       </FormField>
     </FormPage>

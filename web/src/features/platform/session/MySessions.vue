@@ -19,7 +19,7 @@ type OwnSession = Schemas['SessionEndpointsTokenView']
 const load = useLoad(() => get('/api/tokens'))
 const model = ref({ name: '', days: 90 })
 const newToken = ref('')
-const kinds: Record<string, string> = { token: '令牌', screen: '挂屏' }
+const kinds: Record<string, string> = { token: '令牌', screen: '大屏常驻显示' }
 const nameOf = (row: OwnSession) => plainText(row.kind === 'browser' ? browserName(row.name) : row.name)
 
 async function save() {
@@ -30,7 +30,7 @@ async function save() {
 
 async function endSession(row: OwnSession) {
   const word = kinds[row.kind] ?? '会话'
-  if (!await confirmAction(`结束${word}“${nameOf(row)}”后，使用它的程序或浏览器需要重新登录。`, `结束${word}`)) return
+  if (!await confirmAction(`结束${word}“${nameOf(row)}”后，相应的程序或浏览器须重新登录。`, `结束${word}`)) return
   await perform(() => call('DELETE', `/api/tokens/${row.id}`), '已结束')
   await load.reload()
 }
@@ -42,7 +42,7 @@ const copy = () => copyText(newToken.value)
   <div class="me">
     <section class="card">
       <h2>登录会话与个人令牌</h2>
-      <p class="hint">发现不是自己的会话，请立即结束它并告诉安全管理员。</p>
+      <p class="hint">如发现非本人的会话，请立即结束并告知安全管理员。</p>
       <LoadState :load="load">
         <template #default="{ data }">
           <el-table :data="data" row-key="id">
@@ -65,7 +65,7 @@ const copy = () => copyText(newToken.value)
       <h2>新建个人令牌</h2>
       <p class="hint">令牌让脚本以您当前岗位的权限调用接口（请求头 Authorization: Bearer 令牌）；可用的接口和示例见<RouterLink to="/manual/interface">供其他系统调用的接口</RouterLink>。</p>
       <div v-if="newToken" class="made" role="status">
-        <p>新令牌只显示这一次，请立即保存：</p>
+        <p>新令牌仅显示一次，请立即保存：</p>
         <code>{{ newToken }}</code> <el-button size="small" @click="copy">复制</el-button>
       </div>
       <FormPage v-model="model" name="" :save="save" verb="新建" @cancel="model = { name: '', days: 90 }">

@@ -28,7 +28,7 @@ it('lets in whoever confirms the recovery codes before a slow server has said th
   await button('启用')
   await page.get('input').setValue('123456')
   await page.get('form').trigger('submit')
-  await (await button('我已经保存好了')).trigger('click')
+  await (await button('我已保存')).trigger('click')
   await flushPromises()
   answerNow()
   await vi.waitUntil(() => router.currentRoute.value.path !== '/factor')

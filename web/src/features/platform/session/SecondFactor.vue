@@ -33,12 +33,12 @@ async function setUp(ticket: string) {
 }
 
 async function renewCodes() {
-  if (!await confirmAction('原来的恢复码全部作废。', '重新生成')) return
+  if (!await confirmAction('原恢复码全部作废。', '重新生成')) return
   recoveryCodes.value = (await perform(() => call('POST', '/api/session/factor/recovery-codes')))?.codes
 }
 
 async function remove(isRequired: boolean) {
-  if (!await confirmAction(`解除后，手机上的动态码和全部恢复码作废${isRequired ? '；按登录策略，须马上重新设置' : ''}。`, '解除')) return
+  if (!await confirmAction(`解除后，手机上的动态码和全部恢复码作废${isRequired ? '；按登录策略，须立即重新设置' : ''}。`, '解除')) return
   await perform(() => call('DELETE', '/api/session/factor'))
   await load.reload()
 }
@@ -59,10 +59,10 @@ const print = () => window.print()
   <main class="factor card">
     <template v-if="recoveryCodes">
       <h1>请保存恢复码</h1>
-      <p>{{ session.name }}：手机不在身边时，用恢复码代替动态码登录，每个只能用一次。它们只显示这一次，请和手机分开存放。</p>
+      <p>{{ session.name }}：手机不在身边时，可用恢复码代替动态码登录，每个仅可使用一次。恢复码仅显示一次，请与手机分开存放。</p>
       <ul class="codes"><li v-for="code in recoveryCodes" :key="code">{{ code }}</li></ul>
       <p class="no-print"><el-button @click="copy">复制</el-button><el-button @click="print">打印</el-button></p>
-      <p class="no-print"><el-button type="primary" @click="leave">我已经保存好了</el-button></p>
+      <p class="no-print"><el-button type="primary" @click="leave">我已保存</el-button></p>
     </template>
     <LoadState v-else :load="load">
       <template #default="{ data }">
@@ -70,13 +70,13 @@ const print = () => window.print()
         <FormPage v-if="data.offer" v-model="model" name="" title="设置动态码" verb="启用" next="启用后，本账号在其他浏览器的登录结束。"
           :save="() => setUp(data.offer!.ticket)" :check="now => ({ code: now.code.trim() ? undefined : ['请填写验证器上的六位数字'] })" @cancel="leave">
           <p v-if="isFactorDue" class="due" role="status">按登录策略，您须先设置动态码才能继续使用。</p>
-          <p>以后登录时，除了口令还要输入手机上每 30 秒一换的六位数字。别人知道了口令，也进不了您的账号。</p>
+          <p>此后登录时，除密码外还须输入手机上每 30 秒更新的六位数字。即使密码泄露，他人也无法登录您的账号。</p>
           <div class="scan">
             <img :src="data.offer.picture" alt="供验证器扫描的二维码" width="196" height="196">
             <ol>
-              <li>在手机上打开验证器（能扫码生成动态码的应用，不需要联网）。</li>
-              <li>扫这个二维码。扫不了的，输入密钥，算法选 {{ words.CodeHash[data.offer.hash].word }}：<code>{{ data.offer.secret.replace(/.{4}(?!$)/g, '$& ') }}</code></li>
-              <li>把验证器显示的数字填在下面。刷新本页后二维码会变，须重新扫。</li>
+              <li>在手机上打开验证器（能扫码生成动态码的应用，无需联网）。</li>
+              <li>扫描该二维码。如无法扫描，请输入密钥，算法选择 {{ words.CodeHash[data.offer.hash].word }}：<code>{{ data.offer.secret.replace(/.{4}(?!$)/g, '$& ') }}</code></li>
+              <li>请在下方填写验证器显示的数字。刷新本页后二维码将变化，须重新扫描。</li>
             </ol>
           </div>
           <FormField v-slot="{ id }" field="code" label="动态码" required>
@@ -85,8 +85,8 @@ const print = () => window.print()
         </FormPage>
         <div v-else class="set">
           <h1>动态码 <StateTag word="已启用" tone="good" /></h1>
-          <p>{{ dayText(data.since!) }} 设置。恢复码还剩 <b>{{ data.recoveryCodes }}</b> 个{{ data.recoveryCodes < 3 ? '，请重新生成' : '' }}。</p>
-          <p class="hint">换手机的，先解除再设置。手机和恢复码都丢了的，请安全管理员重置。</p>
+          <p>{{ dayText(data.since!) }} 设置。恢复码剩余 <b>{{ data.recoveryCodes }}</b> 个{{ data.recoveryCodes < 3 ? '，请重新生成' : '' }}。</p>
+          <p class="hint">如更换手机，请先解除再设置。如手机和恢复码均遗失，请联系安全管理员重置。</p>
           <p>
             <el-button type="primary" @click="leave">返回</el-button>
             <el-button @click="renewCodes">重新生成恢复码</el-button>

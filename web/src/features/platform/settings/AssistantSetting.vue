@@ -31,10 +31,10 @@ watch([open, form], () => {
 </script>
 
 <template>
-  <SettingRow name="assistant" title="智能助手" purpose="连接上级提供的大模型，查法规、给举报分类、起草文字。" verb="设置智能助手" :load="load" @edit="edit">
+  <SettingRow name="assistant" title="智能助手" purpose="连接上级提供的大模型，用于查询法规、举报分类、起草文字。" verb="设置智能助手" :load="load" @edit="edit">
     <template #default="{ view }">
       <p v-if="view.enabled"><StateTag word="已启用" tone="good" /> {{ plainText(view.model) }}，{{ plainText(view.address) }}</p>
-      <p v-else><StateTag word="未启用" tone="paused" /> 其他功能不受影响。<a href="/manual/assistant" target="_blank" rel="noopener">怎样接入</a></p>
+      <p v-else><StateTag word="未启用" tone="paused" /> 其他功能不受影响。<a href="/manual/assistant" target="_blank" rel="noopener">如何接入</a></p>
       <AssistantProgress v-if="!open" :asking="assistant" />
       <p v-if="answer && !open" role="status"><StateTag word="连接正常" tone="good" /> 模型回答：{{ plainText(answer) }}</p>
     </template>
@@ -43,16 +43,16 @@ watch([open, form], () => {
       <RouterLink v-if="menu.assistantLog" to="/assistant-calls">调用记录</RouterLink>
     </template>
   </SettingRow>
-  <ActionDialog v-if="form" v-model="form" v-model:open="open" title="智能助手" verb="保存" next="隐去个人信息的案情和企业名称会发给这个服务。" :save="save"
+  <ActionDialog v-if="form" v-model="form" v-model:open="open" title="智能助手" verb="保存" next="隐去个人信息的案情和企业名称将发送给该服务。" :save="save"
     @done="load.reload(); menu.load()">
     <p><el-checkbox v-model="form.enabled">启用智能助手</el-checkbox></p>
-    <FormField v-slot="{ id }" field="address" label="服务地址" hint="向提供服务的单位要“OpenAI 兼容接口”的地址，原样粘贴。">
+    <FormField v-slot="{ id }" field="address" label="服务地址" hint="请向服务提供单位索取“OpenAI 兼容接口”的地址，原样粘贴。">
       <el-input :id="id" v-model="form.address" maxlength="300" />
     </FormField>
     <FormField v-slot="{ id }" field="model" label="模型名称"><el-input :id="id" v-model="form.model" maxlength="200" autocomplete="off" /></FormField>
     <FormField v-slot="{ id }" field="key" label="密钥">
       <el-input :id="id" v-model="form.key" type="password" autocomplete="new-password" :disabled="form.keyless"
-        :placeholder="load.data.value?.hasKey ? '已加密保存；不更换的不填' : '服务不要密钥的不填'" />
+        :placeholder="load.data.value?.hasKey ? '已加密保存；留空表示不更换' : '服务无需密钥时不填'" />
       <el-checkbox v-if="load.data.value?.hasKey" v-model="form.keyless">删除已保存的密钥</el-checkbox>
     </FormField>
     <div class="limits">

@@ -14,8 +14,8 @@ watch(folder, () => { testResult.value = undefined })
 async function testFolder() {
   try {
     const { free, besideData } = await call('POST', '/api/settings/backup/try', { folder: folder.value })
-    const sameDiskNote = besideData ? '它和数据在同一块磁盘上，磁盘损坏时会一起丢失。' : ''
-    testResult.value = { text: `可以写入，剩余 ${sizeText(free)}。${sameDiskNote}`, tone: besideData ? 'near' : 'good' }
+    const sameDiskNote = besideData ? '该目录与数据位于同一块磁盘，磁盘损坏时将同时丢失。' : ''
+    testResult.value = { text: `可写入，剩余 ${sizeText(free)}。${sameDiskNote}`, tone: besideData ? 'near' : 'good' }
   }
   catch (thrown) {
     const problem = asProblem(thrown)

@@ -45,7 +45,7 @@ async function downloadSample() {
 <template>
   <SettingRow name="fonts" title="文书字体" purpose="生成 PDF 文书时使用。仿宋和小标宋需要上传本单位已获授权的字体文件。" verb="设置字体" :load="load" @edit="edit">
     <template #default="{ view }">
-      <p v-if="view.fault"><StateTag word="不能生成 PDF" tone="near" /> {{ view.fault }}</p>
+      <p v-if="view.fault"><StateTag word="无法生成 PDF" tone="near" /> {{ view.fault }}</p>
       <template v-else-if="standIns.length">
         <p><StateTag word="有代替字体" tone="near" /></p>
         <p v-for="face in standIns" :key="face.name">{{ face.use }}应为{{ face.name }}，现用{{ describeFont(face.printed) }}</p>
@@ -55,7 +55,7 @@ async function downloadSample() {
     </template>
     <template #more="{ view }"><el-button v-if="!view.fault" :loading="isDownloading" @click="downloadSample">下载样张</el-button></template>
   </SettingRow>
-  <ActionDialog v-if="form && fonts" v-model="form" v-model:open="open" title="文书字体" verb="保存" next="已经生成过的 PDF 不变。" :save="save" @done="load.reload">
+  <ActionDialog v-if="form && fonts" v-model="form" v-model:open="open" title="文书字体" verb="保存" next="已生成的 PDF 不变。" :save="save" @done="load.reload">
     <p v-if="fonts.fault">{{ fonts.fault }}</p>
     <FontUpload :done="onUploaded" />
     <el-checkbox-group v-if="fonts.files.length" v-model="form.remove" aria-label="已上传的字体">
@@ -65,7 +65,7 @@ async function downloadSample() {
     </el-checkbox-group>
     <FormField v-for="face in fonts.faces" :key="face.name" v-slot="{ id }" :field="face.name" :label="`${face.use}（${face.name}）`">
       <el-select :id="id" v-model="form.faces[face.name]" clearable filterable
-        :placeholder="face.chosen ? '自动选用' : `自动选用：${describeFont(face.printed) || '没有中文字体'}`" :options="optionsOf(fonts.families)" />
+        :placeholder="face.chosen ? '自动选用' : `自动选用：${describeFont(face.printed) || '暂无中文字体'}`" :options="optionsOf(fonts.families)" />
     </FormField>
   </ActionDialog>
 </template>

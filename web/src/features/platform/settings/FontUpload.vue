@@ -35,7 +35,7 @@ async function upload(file: File) {
 </script>
 
 <template>
-  <FormField v-slot="{ id }" field="file" label="上传字体" hint="一次一个 .ttf、.ttc 或者 .otf 文件。常见的公文字体上传后自动选用。">
+  <FormField v-slot="{ id }" field="file" label="上传字体" hint="每次上传一个 .ttf、.ttc 或 .otf 文件。常见的公文字体上传后自动选用。">
     <FileChoice :id="id" :key="controlKey" accept=".ttf,.ttc,.otf" @chosen="upload" />
     <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
   </FormField>

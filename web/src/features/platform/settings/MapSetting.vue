@@ -46,12 +46,12 @@ async function save() {
 </script>
 
 <template>
-  <SettingRow v-slot="{ view }" name="map" title="底图" purpose="在点位下面显示道路、河流和地名。由服务器取图，密钥不发给浏览器。" verb="设置底图" :load="load" @edit="edit">
+  <SettingRow v-slot="{ view }" name="map" title="底图" purpose="在点位下方显示道路、河流和地名。由服务器获取底图，密钥不发送给浏览器。" verb="设置底图" :load="load" @edit="edit">
     <p v-if="view.maps.length"><StateTag word="已设置" tone="good" /> {{ view.maps.join('、') }}</p>
-    <p v-else><StateTag :word="view.state.version ? '不用底图' : '未设置'" :tone="view.state.version ? 'plain' : 'near'" /> 地图上只有边界和点位。</p>
-    <p v-for="one in view.faults" :key="one"><StateTag word="取不到" tone="bad" /> {{ one }}</p>
+    <p v-else><StateTag :word="view.state.version ? '不用底图' : '未设置'" :tone="view.state.version ? 'plain' : 'near'" /> 地图上仅显示边界和点位。</p>
+    <p v-for="one in view.faults" :key="one"><StateTag word="获取失败" tone="bad" /> {{ one }}</p>
   </SettingRow>
-  <ActionDialog v-if="form" v-model="form" v-model:open="open" title="底图" verb="保存" :next="form.kind === 'none' ? undefined : '保存前先试取一张。'" :save="save"
+  <ActionDialog v-if="form" v-model="form" v-model:open="open" title="底图" verb="保存" :next="form.kind === 'none' ? undefined : '保存前先试取一张底图。'" :save="save"
     @done="load.reload">
     <el-radio-group v-model="form.kind" aria-label="底图的来源">
       <el-radio v-for="kind in (['tianditu', 'own', 'none'] as const)" :key="kind" :value="kind">{{ words.BaseMapKind[kind].word }}</el-radio>
@@ -61,13 +61,13 @@ async function save() {
       <FormField v-slot="{ id }" field="address" label="瓦片地址" required hint="向地图服务的提供方索取。级别、列、行写成 {z}、{x}、{y}，密钥写成 {key}。">
         <el-input :id="id" v-model="form.service.address" />
       </FormField>
-      <FormField v-slot="{ id }" field="names" label="注记地址" hint="地名另有一层的才填。"><el-input :id="id" v-model="form.service.names" /></FormField>
+      <FormField v-slot="{ id }" field="names" label="注记地址" hint="仅在地名单独成层时填写。"><el-input :id="id" v-model="form.service.names" /></FormField>
       <FormField v-slot="{ id }" field="projection" label="投影">
         <el-select :id="id" v-model="form.service.projection">
           <el-option value="EPSG:3857" label="球面墨卡托" /><el-option value="EPSG:4490" label="经纬度（2000 国家大地坐标系）" />
         </el-select>
       </FormField>
-      <FormField v-slot="{ id }" field="levels" label="级别" hint="级别不从全球一张图数起的，才填偏移。">
+      <FormField v-slot="{ id }" field="levels" label="级别" hint="仅在级别不从全球单张图起算时填写偏移。">
         <div class="levels">
           从 <el-input-number :id="id" v-model="form.service.firstLevel" :min="0" :max="22" :precision="0" :value-on-clear="1" :controls="false" />
           到 <el-input-number v-model="form.service.lastLevel" :min="0" :max="22" :precision="0" :value-on-clear="18" :controls="false" aria-label="最大级别" />
@@ -77,16 +77,16 @@ async function save() {
     </template>
     <template v-if="form.kind !== 'none'">
       <FormField v-slot="{ id }" field="key" label="密钥" :required="form.kind === 'tianditu' && !hasSavedKey"
-        :hint="form.kind === 'tianditu' ? '在天地图网站的控制台创建应用，类型选“服务端”，复制它的密钥。' : '地址里有 {key} 的才填。'">
-        <el-input :id="id" v-model="form.key" autocomplete="off" :placeholder="hasSavedKey ? '已保存，不填则不变' : ''" />
+        :hint="form.kind === 'tianditu' ? '在天地图网站的控制台创建应用，类型选“服务端”，复制其密钥。' : '地址中有 {key} 的才填。'">
+        <el-input :id="id" v-model="form.key" autocomplete="off" :placeholder="hasSavedKey ? '已保存，留空表示不修改' : ''" />
       </FormField>
-      <FormField v-slot="{ id }" field="attribution" label="署名和审图号" hint="显示在地图一角，按提供方的要求填写；不填则只显示名称。">
+      <FormField v-slot="{ id }" field="attribution" label="署名和审图号" hint="显示在地图一角，按提供方的要求填写；如不填，仅显示名称。">
         <el-input :id="id" v-model="form.attribution" maxlength="100" />
       </FormField>
       <div><el-button :loading="isTesting" @click="testService">测试</el-button></div>
-      <p v-if="picture" role="status">取到了这一张：<img :src="picture" alt="试取的底图" width="192" height="192"></p>
+      <p v-if="picture" role="status">已获取底图：<img :src="picture" alt="试取的底图" width="192" height="192"></p>
       <p v-if="fault" class="fault" role="status">{{ fault }}</p>
-      <el-checkbox v-if="testFailed" v-model="savesUntested">现在取不到，仍然保存</el-checkbox>
+      <el-checkbox v-if="testFailed" v-model="savesUntested">暂时无法获取，仍然保存</el-checkbox>
     </template>
   </ActionDialog>
 </template>

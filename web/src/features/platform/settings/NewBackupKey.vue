@@ -17,7 +17,7 @@ const downloadKey = () => keep(new Blob([`${newKey.value!.key}\n`], { type: 'app
 </script>
 
 <template>
-  <FormField v-slot="{ id }" field="key" label="备份密钥" required hint="备份都用它加密。它只显示这一次；服务器损坏后，没有它就无法恢复，也无法补发。">
+  <FormField v-slot="{ id }" field="key" label="备份密钥" required hint="所有备份均使用该密钥加密。密钥仅显示一次且无法补发；服务器损坏后，没有该密钥将无法恢复数据。">
     <div v-if="!newKey"><el-button @click="generateKey">生成密钥</el-button></div>
     <template v-else>
       <code :id="id">{{ newKey.key }}</code>
@@ -25,7 +25,7 @@ const downloadKey = () => keep(new Blob([`${newKey.value!.key}\n`], { type: 'app
         <el-button @click="downloadKey">下载密钥文件</el-button><el-button @click="copyText(newKey.key)">复制</el-button>
         <span class="hint number-of">编号 {{ newKey.number }}</span>
       </div>
-      <el-checkbox v-model="isKeyStored">我已把密钥保存在这台服务器之外</el-checkbox>
+      <el-checkbox v-model="isKeyStored">我已将密钥保存在该服务器之外</el-checkbox>
     </template>
   </FormField>
 </template>

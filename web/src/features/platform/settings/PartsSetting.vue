@@ -7,7 +7,7 @@ import ActionDialog from '@/ui/ActionDialog.vue'
 import SettingRow from './SettingRow.vue'
 import { useSetting } from './useSetting'
 
-const title = '停用本局不用的功能'
+const title = '停用本局不使用的功能'
 const purpose = '停用的功能不再出现在菜单、全部功能、搜索和首页的卡片中，随时可以重新启用。'
 const { load, open, form, edit } = useSetting('parts', () => get('/api/settings/parts'), view => ({ off: [...view.off] }))
 const save = () => call('PUT', '/api/settings/parts', form.value!)
@@ -17,10 +17,10 @@ const functionsOf = (part: Schemas['Part']) => Object.values(catalogue).flat().f
 
 <template>
   <SettingRow v-slot="{ view }" name="parts" :title="title" :purpose="purpose" verb="选择功能" :load="load" @edit="edit">
-    <p>{{ view.off.length ? `已停用：${view.off.map(part => words.Part[part].word).join('、')}` : '全部功能都在使用。' }}</p>
+    <p>{{ view.off.length ? `已停用：${view.off.map(part => words.Part[part].word).join('、')}` : '全部功能均已启用。' }}</p>
   </SettingRow>
   <ActionDialog v-if="form" v-model="form" v-model:open="open" :title="title" verb="保存" :save="save" wide @done="load.reload">
-    <p>勾选不用的。数据不会删除，原来的网址仍能打开；其中还有期限的事项照常出现在待办里。</p>
+    <p>请勾选不使用的功能。数据不会删除，原网址仍可打开；其中仍有期限的事项照常显示在待办中。</p>
     <el-checkbox-group v-model="form.off" aria-label="停用的功能">
       <el-checkbox v-for="part in parts" :key="part" :value="part">
         {{ words.Part[part].word }}<span v-if="functionsOf(part) !== words.Part[part].word" class="hint">（{{ functionsOf(part) }}）</span>

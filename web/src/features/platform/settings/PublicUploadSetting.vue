@@ -8,13 +8,13 @@ const path = '/api/settings/public-uploads'
 </script>
 
 <template>
-  <PlainSetting v-slot="{ view }" name="uploads" title="公众上传" purpose="群众投诉时上传的照片和录像。超过额度的不收文件，投诉照常接收。" verb="修改额度和期限"
-    :path="path" :fetch-view="() => get(path)" next="缩短期限后，已经到期的文件在当天删除，不能恢复。">
+  <PlainSetting v-slot="{ view }" name="uploads" title="公众上传" purpose="群众投诉时上传的照片和录像。超过额度后不再接收文件，投诉照常接收。" verb="修改额度和期限"
+    :path="path" :fetch-view="() => get(path)" next="缩短期限后，已到期的文件在当天删除，无法恢复。">
     <p v-if="!view.hasRoom"><StateTag word="已停收" tone="bad" /> 磁盘空间不足，请查看系统健康。</p>
     <p v-if="view.dailyMegabytes">
       每天共 {{ view.dailyMegabytes }} MB，每个网络地址 {{ view.addressMegabytes }} MB。{{ view.todayBytes ? `今天已收 ${sizeText(view.todayBytes)}。` : '' }}
     </p>
-    <p v-else><StateTag word="不收文件" /></p>
-    <p>不予受理的，文件保留 {{ view.declinedDays }} 天后删除。</p>
+    <p v-else><StateTag word="不接收文件" /></p>
+    <p>不予受理的投诉，其文件保留 {{ view.declinedDays }} 天后删除。</p>
   </PlainSetting>
 </template>

@@ -21,7 +21,7 @@ const save = () => call('PUT', '/api/settings/reports', form.value!)
 </script>
 
 <template>
-  <SettingRow v-slot="{ view }" name="reports" title="自动报告" purpose="到期自动起草监测日报、周报和月报，由人核对后报审。" verb="选择区域" :load="load" @edit="edit">
+  <SettingRow v-slot="{ view }" name="reports" title="自动报告" purpose="到期自动起草监测日报、周报和月报，经人工核对后报审。" verb="选择区域" :load="load" @edit="edit">
     <p v-if="view.areas.length"><StateTag word="自动起草" tone="good" /> {{ view.areas.map(area => area.name).join('、') }}</p>
     <p v-else><StateTag word="不自动起草" /> 报告需要时手动编制。</p>
   </SettingRow>
@@ -30,7 +30,7 @@ const save = () => call('PUT', '/api/settings/reports', form.value!)
       <el-tag v-for="code in form.divisions" :key="code" closable @close="form.divisions = form.divisions.filter(other => other !== code)">
         {{ nameOf(code) }}
       </el-tag>
-      <span v-if="!form.divisions.length" class="hint">没有选区域，不自动起草。</span>
+      <span v-if="!form.divisions.length" class="hint">未选择区域，不自动起草。</span>
     </div>
     <FormField v-slot="{ id }" field="divisions" label="添加区域">
       <DivisionSelect :id="id" :model-value="undefined" @update:model-value="code => code && addDivisions(code)" />

@@ -21,7 +21,7 @@ const menu = useMenuChoices()
         <div class="now">
           <slot :view="data" />
           <details v-if="data.state.fixedBy" class="hint">
-            <summary><StateTag word="已固定" tone="blue" /> 由机房人员在服务器上指定，不能在这里修改。</summary>
+            <summary><StateTag word="已固定" tone="blue" /> 由机房人员在服务器上指定，无法在此修改。</summary>
             来自<span translate="no">{{ data.state.fixedBy }}</span>
           </details>
           <p v-else-if="data.state.unreadable"><StateTag word="需重新设置" tone="bad" /> 保存的密钥无法解密，请重新填写。</p>

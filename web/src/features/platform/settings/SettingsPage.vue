@@ -27,7 +27,7 @@ const start = useLoad(() => get('/api/settings/start'))
   <div class="in-column">
     <div class="card">
       <PageTitle />
-      <p class="hint">保存后立即生效，不用重启；每次修改都记入审计记录。</p>
+      <p class="hint">保存后立即生效，无需重启；每次修改均记入审计记录。</p>
       <BackupSetting />
       <AddressSetting />
       <PartsSetting />
@@ -45,8 +45,8 @@ const start = useLoad(() => get('/api/settings/start'))
       <CheckpointSetting />
     </div>
     <details class="card">
-      <summary><h2>启动之前就要确定的设置（供机房人员查看）</h2></summary>
-      <p class="hint">这几项写在服务器的配置文件里，改后要重启；这里只能查看。</p>
+      <summary><h2>须在启动前确定的设置（供机房人员查看）</h2></summary>
+      <p class="hint">以下各项位于服务器的配置文件中，修改后须重启；此处仅供查看。</p>
       <LoadState :load="start" :rows="3">
         <template #default="{ data }">
           <el-table :data="data">

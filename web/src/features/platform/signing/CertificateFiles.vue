@@ -9,7 +9,7 @@ const files = defineModel<{ name: string, content: string }[]>({ required: true 
 const fault = ref('')
 
 async function add(file: File) {
-  fault.value = file.size > 64 * 1024 ? `${file.name} 太大，不像是证书文件，请重新选择。` : ''
+  fault.value = file.size > 64 * 1024 ? `${file.name} 过大，疑似不是证书文件，请重新选择。` : ''
   if (fault.value) return
   const content = await base64Of(file)
   files.value = [...files.value.filter(each => each.content !== content), { name: file.name, content }]

@@ -13,10 +13,10 @@ type Way = keyof typeof ways | 'certificate' | 'rename'
 const emit = defineEmits<{ done: [] }>()
 const ways = {
   request: ['生成密钥并申请证书', '保存后下载证书申请，交给电子认证机构（CA），再导入发回的证书。'],
-  import: ['导入密钥文件', '电子认证机构给了 PFX 或者 P12 文件和口令的，选这一项。'],
-  device: ['签名设备', '密钥在插于服务器的 USB Key 或者密码机里。保存时会试签一次。'],
-  service: ['签章服务', '只向服务发送摘要，不发送文书。这个接口只与模拟服务联调过，请先与服务方核对接口。'],
-  trial: ['试用（自签名）', '马上可用，但未经电子认证机构认证，阅读器会提示不受信任。不要用于正式文书。'],
+  import: ['导入密钥文件', '如电子认证机构已提供 PFX 或 P12 文件和密码，请选择该项。'],
+  device: ['签名设备', '密钥位于连接服务器的 USB Key 或密码机中。保存时将试签一次。'],
+  service: ['签章服务', '仅向服务发送校验值，不发送文书。该接口仅与模拟服务联调过，请先与服务方核对接口。'],
+  trial: ['试用（自签名）', '可立即使用，但未经电子认证机构认证，阅读器会提示不受信任。请勿用于正式文书。'],
 } as const
 const hints: Partial<Record<Way, readonly string[]>> = ways
 const titles: Partial<Record<Way, string>> = { certificate: '导入证书', rename: '改名' }
@@ -61,11 +61,11 @@ function save() {
       </el-radio-group>
       <p class="hint">{{ hints[form.way]?.[1] }}</p>
     </FormField>
-    <FormField v-if="!isWay('certificate')" v-slot="{ id }" field="name" label="名称" required hint="一般写机关全称；证书申请里也用这个名称。">
+    <FormField v-if="!isWay('certificate')" v-slot="{ id }" field="name" label="名称" required hint="一般填写机关全称；证书申请中也使用该名称。">
       <el-input :id="id" v-model="form.name" maxlength="50" />
     </FormField>
     <FormField v-if="isWay('request', 'trial')" v-slot="{ id }" field="algorithm" label="算法"
-      hint="正式的印章要两把密钥：国密 SM2 签 OFD，RSA 签 PDF。请各添加一把。">
+      hint="正式的印章需两把密钥：国密 SM2 签 OFD，RSA 签 PDF。请各添加一把。">
       <el-radio-group :id="id" v-model="form.algorithm" aria-label="算法">
         <el-radio value="rsa">RSA</el-radio>
         <el-radio value="sm2">国密 SM2</el-radio>
@@ -73,25 +73,25 @@ function save() {
       </el-radio-group>
     </FormField>
     <template v-if="isWay('device')">
-      <FormField v-slot="{ id }" field="device" label="设备" required hint="没有可选的，请运维人员按手册“签名密钥与文件核验”在服务器上配置驱动。">
+      <FormField v-slot="{ id }" field="device" label="设备" required hint="如无可选项，请运维人员按手册“签名密钥与文件核验”在服务器上配置驱动。">
         <el-select :id="id" v-model="form.device"><el-option v-for="name in devices.data.value" :key="name" :value="name" :label="name" /></el-select>
       </FormField>
-      <FormField v-slot="{ id }" field="tokenLabel" label="令牌名称" hint="只接了一个设备的，可以不填。"><el-input :id="id" v-model="form.tokenLabel" /></FormField>
+      <FormField v-slot="{ id }" field="tokenLabel" label="令牌名称" hint="仅连接一个设备时可不填。"><el-input :id="id" v-model="form.tokenLabel" /></FormField>
     </template>
     <FormField v-if="isWay('service')" v-slot="{ id }" field="address" label="服务地址" required><el-input :id="id" v-model="form.address" /></FormField>
     <template v-if="isWay('device', 'service')">
-      <FormField v-slot="{ id }" field="keyName" label="密钥名称" :hint="isWay('device') ? '设备里只有一把签名密钥的，可以不填。' : '由服务方提供。'">
+      <FormField v-slot="{ id }" field="keyName" label="密钥名称" :hint="isWay('device') ? '设备中仅有一把签名密钥时可不填。' : '由服务方提供。'">
         <el-input :id="id" v-model="form.keyName" />
       </FormField>
-      <FormField v-slot="{ id }" field="secret" :label="isWay('device') ? 'PIN（设备口令）' : '访问令牌'" required hint="加密保存，不再显示。">
+      <FormField v-slot="{ id }" field="secret" :label="isWay('device') ? 'PIN（设备密码）' : '访问令牌'" required hint="加密保存，不再显示。">
         <el-input :id="id" v-model="form.secret" type="password" show-password autocomplete="new-password" />
       </FormField>
     </template>
     <FormField v-if="!isWay('request', 'trial', 'rename')" v-slot="{ id }" field="files" :label="isWay('import') ? '密钥和证书文件' : '证书文件'"
-      :hint="isWay('device') ? '证书已在设备里的，不用选。' : '拿到几个文件的，请逐个选上，包括电子认证机构自己的证书。'">
+      :hint="isWay('device') ? '如证书已在设备中，无需选择。' : '如有多个文件，请逐个选择，包括电子认证机构自身的证书。'">
       <CertificateFiles :id="id" v-model="form.files" />
     </FormField>
-    <FormField v-if="isWay('import', 'certificate')" v-slot="{ id }" field="password" label="文件口令" hint="没有口令的不填。">
+    <FormField v-if="isWay('import', 'certificate')" v-slot="{ id }" field="password" label="文件密码" hint="无密码时不填。">
       <el-input :id="id" v-model="form.password" type="password" show-password autocomplete="new-password" />
     </FormField>
   </ActionDialog>

@@ -23,7 +23,7 @@ async function testKey(key: Key) {
   await reload()
 }
 async function setRetired({ id, version, name }: Key, retired: boolean) {
-  if (retired && !await confirmAction(`停用“${name}”后，用它的印章不能再盖章。已经盖章的文书不受影响。`, '停用')) return
+  if (retired && !await confirmAction(`停用“${name}”后，使用该密钥的印章无法再盖章。已盖章的文书不受影响。`, '停用')) return
   await perform(() => call('PUT', `/api/signing-keys/${id}`, { version, name, retired }), retired ? '已停用' : '已恢复使用')
   await reload()
 }
@@ -33,12 +33,12 @@ const downloadRequest = (key: Key) => perform(() => download(`/api/signing-keys/
 <template>
   <section class="keys" aria-label="签名密钥">
     <div class="in-row-wide to-ends">
-      <p class="hint">每枚电子印章用两把密钥签名，证书证明密钥属于本机关。<RouterLink to="/manual/signing-keys">怎样取得证书</RouterLink></p>
+      <p class="hint">每枚电子印章用两把密钥签名，证书证明密钥属于本机关。<RouterLink to="/manual/signing-keys">如何取得证书</RouterLink></p>
       <el-button type="primary" @click="dialog?.show('request')">添加密钥</el-button>
     </div>
     <LoadState :load="load">
       <template #default="{ data }">
-        <p v-if="!data.length" class="key hint">暂无签名密钥。想先试一试的，点“添加密钥”，选“试用（自签名）”。</p>
+        <p v-if="!data.length" class="key hint">暂无签名密钥。如需试用，请点击“添加密钥”，选择“试用（自签名）”。</p>
         <article v-for="key in data" :key="key.id" class="key in-row-wide to-ends">
           <div class="facts">
             <p>
@@ -46,7 +46,7 @@ const downloadRequest = (key: Key) => perform(() => download(`/api/signing-keys/
               <span class="hint">{{ words.SigningKeyKind[key.kind].word }} · {{ words.KeyAlgorithm[key.algorithm].word }}</span>
             </p>
             <p v-if="key.certificate">
-              <template v-if="key.certificate.trial">试用（自签名）证书，不要用于正式文书。</template>
+              <template v-if="key.certificate.trial">试用（自签名）证书，请勿用于正式文书。</template>
               <template v-else>证书由 {{ key.certificate.issuer }} 签发给 {{ key.certificate.subject }}。</template>
               有效期 {{ dayText(key.certificate.notBefore) }} 至 {{ dayText(key.certificate.notAfter) }}
             </p>

@@ -13,5 +13,5 @@ const looks = { filledBy: { text: (row: Row) => row.filledBy, none: '同签署�
 <template>
   <ListPage name="receipts" path="/api/receipts"
     :looks="looks" :adds="{ after: 'title', column: plantColumn<Row>(session) }" search-for="回执号、事项" :row-path="row => `/receipts/${row.id}`"
-    :empty="{ title: '暂无回执', detail: '每次报送反馈、标记、披露等之后，这里有一份带编号和内容摘要的回执，任何人都可以核验。' }" />
+    :empty="{ title: '暂无回执', detail: '每次报送反馈、标记、披露等内容后，在此生成带编号和内容校验值的回执，任何人均可核验。' }" />
 </template>

@@ -19,7 +19,7 @@ const print = () => window.print()
   <LoadState :load="load">
     <template #default="{ data }">
       <div class="tools no-print">
-        <span class="hint grow">回执摘要 <span class="code" :title="data.contentSha256">{{ data.contentSha256.slice(0, 16) }}</span></span>
+        <span class="hint grow">回执校验值 <span class="code" :title="data.contentSha256">{{ data.contentSha256.slice(0, 16) }}</span></span>
         <a v-if="data.checkAddress" :href="checkPath(data.checkAddress)" target="_blank" rel="noopener">公开核验页</a>
         <el-button @click="perform(() => download(`/api/receipts/${id}/docx`))">下载 Word 文档</el-button>
         <el-button type="primary" @click="print()">打印</el-button>

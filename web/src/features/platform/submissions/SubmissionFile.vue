@@ -18,7 +18,7 @@ const session = useSession()
                    ['签署人', it.signedBy], [it.state === 'sentBack' ? '退回时间' : '签署时间', it.decidedAt && shortText(it.decidedAt)]]">
     <template #default="{ thing }">
       <h3 class="subheading">填报内容</h3>
-      <p v-if="thing.content.length === 0">除标题所述外没有其他内容。</p>
+      <p v-if="thing.content.length === 0">除标题所述外无其他内容。</p>
       <dl class="term-list">
         <template v-for="(line, at) in thing.content" :key="at">
           <dt>{{ line.label }}</dt>
@@ -26,7 +26,7 @@ const session = useSession()
           <dd v-else class="written">{{ plainText(line.value) }}</dd>
         </template>
       </dl>
-      <p v-if="thing.state === 'waiting'" class="hint gap-above">签署后以企业名义提交，与直接填报的效力相同。报送时间按签署的时间计算，请尽快签署；标记过了期限才签署的，须经生态环境部门审核。内容不对的请退回填报人。</p>
+      <p v-if="thing.state === 'waiting'" class="hint gap-above">签署后以企业名义提交，与直接填报的效力相同。报送时间按签署的时间计算，请尽快签署；如标记逾期签署，须经生态环境部门审核。如内容有误，请退回填报人。</p>
     </template>
   </WorkflowPage>
 </template>

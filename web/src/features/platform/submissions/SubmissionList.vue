@@ -12,5 +12,5 @@ const session = useSession()
 <template>
   <ListPage name="submissions" path="/api/submissions"
     :adds="{ after: 'title', column: plantColumn<Row>(session) }" :row-path="row => `/submissions/${row.id}`"
-    :empty="{ title: '没有需要签署的报送', detail: '填报人员代企业填写的反馈、标记、披露等先放在这里，企业负责人签署后才算报送。' }" />
+    :empty="{ title: '暂无需要签署的报送', detail: '填报人员代企业填写的反馈、标记、披露等在此暂存，企业负责人签署后方视为报送。' }" />
 </template>

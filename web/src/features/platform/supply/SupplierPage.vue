@@ -29,8 +29,8 @@ function showKey(answer: unknown) {
 const copy = (key: string) => copyText(key)
 type Supplier = Answer<'/api/suppliers'>[number]
 async function disableSupplier({ id, name, lastAt }: Supplier) {
-  const lastUseNote = lastAt ? `它最近一次发送是 ${shortText(lastAt)}。` : '该平台尚未发送过。'
-  if (!await confirmAction(`“${name}”的密钥立即失效，不能恢复，要重新接入只能生成新的密钥。${lastUseNote}`, '停用')) return
+  const lastUseNote = lastAt ? `最近一次发送时间：${shortText(lastAt)}。` : '该平台尚未发送数据。'
+  if (!await confirmAction(`“${name}”的密钥立即失效，且无法恢复；如需重新接入，须生成新密钥。${lastUseNote}`, '停用')) return
   await perform(() => call('POST', `/api/suppliers/${id}/end`), '已停用')
   await load.reload()
 }
@@ -43,8 +43,8 @@ async function disableSupplier({ id, name, lastAt }: Supplier) {
       <RequestButton path="/api/suppliers" word="新增平台" verb="生成密钥" :initial="() => ({ division: divisions.chosen, days: 365 })" :overrides="fitFields"
         @done="showKey" />
     </header>
-    <p class="hint">排污许可、市场监管、供电等平台用自己的密钥，把档案条目发送到 <code>/api/supply/entries</code>；内容带有它的来源，只限所选的种类和区划。</p>
-    <p v-if="newSupplier" class="box-caution" role="alert">密钥只显示这一次：<code>{{ newSupplier.key }}</code> <el-button size="small"
+    <p class="hint">排污许可、市场监管、供电等平台使用各自的密钥，将档案条目发送到 <code>/api/supply/entries</code>；内容标注来源，仅限所选的种类和区划。</p>
+    <p v-if="newSupplier" class="box-caution" role="alert">密钥仅显示一次：<code>{{ newSupplier.key }}</code> <el-button size="small"
       @click="copy(newSupplier.key)">复制</el-button></p>
     <LoadState :load="load">
       <template #default="{ data }">
@@ -52,7 +52,7 @@ async function disableSupplier({ id, name, lastAt }: Supplier) {
         <section v-for="one in data" :key="one.id">
           <b>{{ plainText(one.name) }}</b> <StateTag :word="one.ended ? '已停用' : '在用'" :tone="one.ended ? 'paused' : 'good'" />
           <span>{{ one.origin }} · {{ one.divisionName }} · {{ one.kinds.join('、') }}</span>
-          <span>有效至 {{ dayText(one.endsAt) }}，{{ one.lastAt ? `最近发送 ${shortText(one.lastAt)}，已提供 ${one.brought} 条` : '尚未发送过' }}</span>
+          <span>有效至 {{ dayText(one.endsAt) }}，{{ one.lastAt ? `最近发送 ${shortText(one.lastAt)}，已提供 ${one.brought} 条` : '尚未发送' }}</span>
           <el-button v-if="!one.ended" size="small" @click="disableSupplier(one)">停用</el-button>
         </section>
       </template>

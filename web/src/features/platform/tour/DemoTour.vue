@@ -29,13 +29,13 @@ watch(stop, (now, before) => { if (now && (before || step.value === 0)) void rou
         <b>第 {{ step + 1 }} 步，共 {{ stops?.length }} 步：{{ stop.title }}</b>
         {{ stop.text }}
         <a v-if="stop.outside" :href="stop.outside.href" target="_blank" rel="noopener">{{ stop.outside.word }}</a>
-        <RouterLink v-if="route.path !== stop.path.split('?')[0]" :to="stop.path">回到这一步的页面</RouterLink>
+        <RouterLink v-if="route.path !== stop.path.split('?')[0]" :to="stop.path">返回该步骤的页面</RouterLink>
       </template>
-      <template v-else-if="!mayReadCases">这个岗位不能查看案件。请退出登录，在登录页点“从这里开始”。</template>
+      <template v-else-if="!mayReadCases">该岗位无权查看案件。请退出登录，在登录页点击“从这里开始”。</template>
       <template v-else-if="problem">{{ problem.title }}</template>
       <template v-else-if="stops">
-        <b>还没有找到{{ firm }}办完的举报</b>
-        其他区县的账号看不到这件事，请在登录页点“从这里开始”。第一次启动被中途停止的，请删除数据目录后重新启动。
+        <b>未找到{{ firm }}办结的举报</b>
+        其他区县的账号无法查看该事项，请在登录页点击“从这里开始”。如首次启动被中途停止，请删除数据目录后重新启动。
       </template>
       <template v-else>正在查找{{ firm }}的举报…</template>
     </p>

@@ -36,23 +36,23 @@ export async function findStops(readsPublicity: boolean): Promise<Stop[]> {
     const decision = papers.find(one => one.code === decisionCode)
     const published = decisions.items.find(one => one.number === decision?.number)
     if (!decision || !published) continue
-    const outside = { href: `/public/decisions/${published.id}`, word: '到公开网站上看' }
-    const publication = { title: '向社会公开', path: `/publication/${published.id}`, text: '系统隐去个人信息，经人核对后公开，群众不用登录就能查到。', outside }
+    const outside = { href: `/public/decisions/${published.id}`, word: '在公开网站查看' }
+    const publication = { title: '向社会公开', path: `/publication/${published.id}`, text: '系统隐去个人信息，经人工核对后公开，群众无需登录即可查询。', outside }
     return [
-      { title: '群众举报', path: `/complaints/${complaint.id}`, text: `有人打热线反映${firm}扬尘。上午受理，下午到场，举报人的身份不显示。` },
+      { title: '群众举报', path: `/complaints/${complaint.id}`, text: `群众通过热线反映${firm}扬尘。上午受理，下午到场，举报人的身份不显示。` },
       {
-        title: '带手机到现场',
+        title: '携带手机到现场',
         path: `/tasks/${clue.taskId}`,
-        text: '任务派给两名持证的执法人员。他们在手机上按清单检查、拍照、签名，没有信号也能用。下面是另一次检查的手机画面。',
+        text: '任务派发给两名持证执法人员，在手机上按清单检查、拍照、签名，无信号时也可使用。以下为另一次检查的手机画面。',
         outside: { href: '/field/', word: '打开手机端' },
         picture: { src: phoneScreens, alt: '手机上的现场发现、检查清单、示意图、责令改正和送达' },
       },
       { title: '封存笔录', path: `/inspections/${record.id}`, text: '执法人员按清单逐项检查，记录现场情况，与当事人一起签名。笔录封存以后不能修改，立案时自动成为证据。' },
-      { title: '立案办理', path: `/cases/${clue.caseId}`, text: '案件经过调查、审查和告知，等陈述申辩期满才作决定，缴款以后结案。缺了法定步骤就办不下去。' },
+      { title: '立案办理', path: `/cases/${clue.caseId}`, text: '案件经过调查、审查和告知，陈述申辩期满后作出决定，缴款后结案。缺少法定步骤时无法继续办理。' },
       {
         title: '作出决定',
         path: `/papers/${decision.id}`,
-        text: '局领导作出决定时，系统用案卷里的事实、证据和条款写成决定书，并编上文号。这一份是打印后盖章的，也可以用电子印章。',
+        text: '局领导作出决定时，系统根据案卷中的事实、证据和条款生成决定书并编号。本例为打印后盖章，也可使用电子印章。',
         outside: readsPublicity ? undefined : outside,
       },
       ...readsPublicity ? [publication] : [],

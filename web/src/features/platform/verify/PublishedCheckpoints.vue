@@ -58,7 +58,7 @@ function showPageBefore(to?: string) {
 
 <template>
   <h1>存证检查点</h1>
-  <p class="hint">检查点是本局对存证日志当时全部内容的签名。留存一份，日后就能核对：过去的记录有没有被删除或者改写。核对在您的浏览器中计算。</p>
+  <p class="hint">检查点是本局对存证日志当时全部内容的签名。留存后，日后可核对历史记录是否被删除或改写。核对在您的浏览器中完成。</p>
 
   <section class="card">
     <h2>最新检查点</h2>
@@ -67,8 +67,8 @@ function showPageBefore(to?: string) {
       <p>日志现有 {{ numberText(latestLoad.data.value.size) }} 条。</p>
       <pre>{{ latestLoad.data.value.note }}</pre>
       <a class="button" :href="toDataUrl(latestLoad.data.value.note)" :download="`检查点-${latestLoad.data.value.size}.txt`"
-        @click="saveCheckpoint(latestLoad.data.value.note)">留存这个检查点</a>
-      <span v-if="justSaved" role="status"> 已下载为文件，请妥善保存。本浏览器记着您留存的第一份。</span>
+        @click="saveCheckpoint(latestLoad.data.value.note)">留存该检查点</a>
+      <span v-if="justSaved" role="status"> 已下载为文件，请妥善保存。本浏览器已保存您留存的第一份检查点。</span>
     </template>
   </section>
 
@@ -78,12 +78,12 @@ function showPageBefore(to?: string) {
     <textarea id="kept" v-model="savedNote" rows="6" spellcheck="false" />
     <div class="line">
       <button type="submit" class="button filled" :disabled="busy || !savedNote.trim()">{{ busy ? '正在核对…' : '核对' }}</button>
-      <label>或者选择文件 <input type="file" accept=".txt" @change="checkFile(($event.target as HTMLInputElement).files?.[0])"></label>
+      <label>或选择文件 <input type="file" accept=".txt" @change="checkFile(($event.target as HTMLInputElement).files?.[0])"></label>
     </div>
     <div ref="answer" role="status">
       <p v-if="problem" class="wrong">{{ problem.message }}</p>
       <template v-else-if="outcome">
-        <h3 class="gap-above" :class="hasPassed ? 'right' : 'wrong'">{{ hasPassed ? '核对通过：今天的日志是它的延续' : '核对未通过：请保存这份检查点，向本局或者上级机关反映' }}</h3>
+        <h3 class="gap-above" :class="hasPassed ? 'right' : 'wrong'">{{ hasPassed ? '核对通过：当前日志是该检查点的延续' : '核对未通过：请保存该检查点，向本局或上级机关反映' }}</h3>
         <ol><li v-for="step in outcome.steps" :key="step.title"><b>{{ step.title }}：{{ step.right ? '相符' : '不符' }}</b> {{ step.detail }}</li></ol>
       </template>
     </div>
@@ -92,9 +92,9 @@ function showPageBefore(to?: string) {
   <section class="card">
     <h2>历次检查点</h2>
     <p v-if="history.problem.value" role="alert">{{ history.problem.value.message }}</p>
-    <p v-else-if="history.data.value?.checkpoints.length === 0">暂无。日志有新条目时，每小时的第一个检查点会列在这里。</p>
+    <p v-else-if="history.data.value?.checkpoints.length === 0">暂无。日志有新条目时，每小时的第一个检查点将在此列出。</p>
     <template v-else-if="history.data.value">
-      <p class="hint">每小时的第一个。时间由本局记录，不在签名之内。</p>
+      <p class="hint">列出每小时的第一个检查点。时间由本局记录，不在签名之内。</p>
       <ul class="earlier">
         <li v-for="one in history.data.value.checkpoints" :key="one.at">
           <span>{{ fullText(one.at) }}</span><span>{{ numberText(one.size) }} 条</span><span class="root">{{ rootOf(one.note) }}…</span>
@@ -111,7 +111,7 @@ function showPageBefore(to?: string) {
 
   <section v-if="latestLoad.data.value" class="card">
     <h2>验证公钥</h2>
-    <p class="hint">核验证据包时填写这些公钥，可以排除整包被冒名重做。换下的旧公钥仍然列出。</p>
+    <p class="hint">核验证据包时填写这些公钥，可排除整包被冒名重做。已更换的旧公钥仍予列出。</p>
     <pre>{{ latestLoad.data.value.keys }}</pre>
     <a class="button" :href="toDataUrl(latestLoad.data.value.keys)" download="公钥.txt">下载公钥</a>
   </section>

@@ -43,16 +43,16 @@ onMounted(check)
 
 <template>
   <h1>公开文本核验</h1>
-  <p class="hint">每一步执法行为和每一份证据的摘要都按先后记入存证日志，日志只能追加，不能改动。核验在您的浏览器中计算，不依赖服务器的结论。</p>
+  <p class="hint">每一步执法行为和每一份证据的校验值均按顺序记入存证日志，日志只能追加，不能改动。核验在您的浏览器中完成，不依赖服务器的结论。</p>
   <form class="gap-around" @submit.prevent="check">
-    <label for="what">公开文本的摘要（64 位），或条目序号</label>
+    <label for="what">公开文本的校验值（64 位），或条目序号</label>
     <div class="line">
       <input id="what" v-model="searchText" type="text" autocomplete="off" spellcheck="false">
       <button type="submit" :disabled="busy || !searchText.trim()">{{ busy ? '正在核验…' : '核验' }}</button>
     </div>
   </form>
   <p v-if="problem" class="card gap-below" role="alert">
-    {{ problem.status === 404 ? '日志中没有与此相符的公开文本或条目。请核对摘要是否完整；若文本来自他处，它可能被改动过。' : problem.message }}
+    {{ problem.status === 404 ? '日志中没有与此相符的公开文本或条目。请核对校验值是否完整；若文本来自他处，可能已被改动。' : problem.message }}
   </p>
   <p v-else-if="awaitsCheckpoint" class="card gap-below" role="status">已公开，正在等待下一个检查点，通常不超过一分钟，请稍后再核验。</p>
   <section v-else-if="outcome" class="card gap-below" :class="hasPassed ? 'right' : 'wrong'" role="status">

@@ -22,7 +22,7 @@ function followKey(filled: FormValues) {
 const fitFields = (filled: FormValues): FieldOverrides => ({
   keyId: {
     choices: Object.fromEntries(keys.value.map(key => [key.id, `${plainText(key.name)}（尾号 ${key.ending}）`])), onChange: followKey,
-    ...(!keys.value.length && { hint: '暂无能查看事件的接口密钥，请先到“对外接口”页签发。' }),
+    ...(!keys.value.length && { hint: '暂无可查看事件的接口密钥，请先到“对外接口”页签发。' }),
   },
   division: { kind: 'division' }, ...fitHookFields(choices.data.value, filled.keyId),
 })
@@ -33,7 +33,7 @@ function onDone(answer: unknown) {
 </script>
 
 <template>
-  <RequestButton path="/api/webhooks" word="新建推送" title="新建事件推送" verb="新建" next="从现在起推送，随接口密钥到期或吊销而终止。" wide :overrides="fitFields"
+  <RequestButton path="/api/webhooks" word="新建推送" title="新建事件推送" verb="新建" next="即刻起推送，随接口密钥到期或吊销而终止。" wide :overrides="fitFields"
     :order="['keyId', 'division']" @open="choices.reload" @done="onDone" />
   <SigningSecret v-model="secret" />
 </template>

@@ -34,7 +34,7 @@ async function resend(delivery: string) {
           <el-radio-button value="all">全部</el-radio-button>
           <el-radio-button v-for="tab in tabs" :key="tab.key" :value="tab.key">{{ tab.word }} {{ numberText(tab.count) }}</el-radio-button>
         </el-radio-group>
-        <el-table :data="[...data.items]" row-key="id" empty-text="没有记录。点“发送测试”可以试一次；记录保留30天。">
+        <el-table :data="[...data.items]" row-key="id" empty-text="暂无记录。可点击“发送测试”进行测试；记录保留30天。">
           <TableColumn v-slot="{ row }" :of="data.items" type="expand" label="内容" width="60">
             <pre>{{ JSON.stringify(JSON.parse(row.body), undefined, 2) }}</pre>
           </TableColumn>
@@ -44,11 +44,11 @@ async function resend(delivery: string) {
           <TableColumn v-slot="{ row }" :of="data.items" label="结果" min-width="200">
             {{ row.outcome ?? '按次序等待' }}
             <span v-if="row.attempts > 1" class="hint">（第{{ row.attempts }}次）</span>
-            <span v-if="row.nextAt && row.attempts" class="hint">{{ shortText(row.nextAt) }} 再试</span>
+            <span v-if="row.nextAt && row.attempts" class="hint">{{ shortText(row.nextAt) }} 重试</span>
           </TableColumn>
           <TableColumn v-if="active" v-slot="{ row }" :of="data.items" label="操作" width="90">
             <button v-if="row.state !== 'waiting' || row.attempts" type="button" class="as-link" @click="resend(row.id)">
-              {{ row.state === 'waiting' ? '立即再试' : '重发' }}
+              {{ row.state === 'waiting' ? '立即重试' : '重发' }}
             </button>
           </TableColumn>
         </el-table>

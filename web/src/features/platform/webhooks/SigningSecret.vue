@@ -6,6 +6,6 @@ const secret = defineModel<string>({ required: true })
 
 <template>
   <SecretOnce v-model="secret">
-    <p class="hint">对方用它核验每条推送的签名，按 <span lang="en">Standard Webhooks</span> 规范。对方配好后，点“发送测试”。</p>
+    <p class="hint">对方据此核验每条推送的签名，按 <span lang="en">Standard Webhooks</span> 规范。对方配置完成后，点击“发送测试”。</p>
   </SecretOnce>
 </template>

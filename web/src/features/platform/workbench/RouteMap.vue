@@ -53,7 +53,7 @@ function moveUp(at: number) {
     <li v-for="(trip, at) in stops" :key="trip.id">
       <RouterLink :to="`/tasks/${trip.id}`">{{ shortName(plainText(trip.target)) }}</RouterLink>
       <span class="hint">{{ plainText(trip.place) }}{{ trip.site ? '' : '（地图上无位置）' }}</span>
-      <button v-if="at > 0" type="button" class="as-link" :aria-label="`先去${trip.target}`" @click="moveUp(at)">提前</button>
+      <button v-if="at > 0" type="button" class="as-link" :aria-label="`下一项任务：${trip.target}`" @click="moveUp(at)">提前</button>
     </li>
   </ol>
   <p v-if="metres >= 1000" class="hint">全程直线距离约 {{ Math.round(metres / 1000) }} 公里</p>

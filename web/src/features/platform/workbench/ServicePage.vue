@@ -20,7 +20,7 @@ const ownerPages: Record<string, string> = { 'case': '/cases', 'spot-penalty': '
 
 <template>
   <div class="service">
-    <StepList :parts="[{ step: '送达', title: '等待送达的案件' }]" own-title="等您送达的案件" empty="下一步是送达告知书或决定书的案件列在这里。"
+    <StepList :parts="[{ step: '送达', title: '等待送达的案件' }]" own-title="待您送达的案件" empty="下一步为送达告知书或决定书的案件在此列出。"
       :has-more="groups.length > 0" />
     <LoadState v-if="serves" :load="load">
       <section v-for="group in groups" :key="group.title" class="card" :aria-label="group.title">

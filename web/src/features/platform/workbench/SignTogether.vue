@@ -11,7 +11,7 @@ const kinds = computed(() => groupsOf(props.signing.ticked, row => routineOf(row
 const opinionPapers = computed(() => kinds.value.filter(kind => kind.takesOpinion).map(kind => kind.paper).join('、'))
 
 async function sign() {
-  fault.value = opinionPapers.value && !opinion.value.trim() ? '请填写意见。' : secret.value ? '' : '请输入您的登录口令或者动态码。'
+  fault.value = opinionPapers.value && !opinion.value.trim() ? '请填写意见。' : secret.value ? '' : '请输入您的登录密码或动态码。'
   if (fault.value) return
   try { await props.signing.signTicked(secret.value, opinion.value.trim()) }
   catch (thrown) { fault.value = asProblem(thrown).title }
@@ -23,21 +23,21 @@ async function sign() {
   <section class="together" :class="{ ready: kinds.length }" aria-label="一次签批">
     <header>
       <h2>一次签批</h2>
-      <span class="hint" role="status">{{ kinds.length ? `已选 ${signing.ticked.length} 件` : '勾选看过的例行事项，输一次口令' }}</span>
+      <span class="hint" role="status">{{ kinds.length ? `已选 ${signing.ticked.length} 件` : '勾选已审阅的例行事项，输入一次密码即可' }}</span>
       <button v-if="kinds.length" type="button" class="as-link" :disabled="signing.running" @click="signing.tick(signing.ticked, false)">清空</button>
     </header>
     <ul v-if="kinds.length">
       <li v-for="kind in kinds" :key="kind.paper"><b>{{ kind.paper }}</b><span>{{ kind.count }} 件</span><small>{{ kind.follows }}</small></li>
     </ul>
     <ul v-if="signing.leftOut.length" class="left-out" role="alert">
-      <li v-for="one in signing.leftOut" :key="one.id"><b>没有办理：{{ plainText(one.title) }}</b><small>{{ one.why }}</small></li>
+      <li v-for="one in signing.leftOut" :key="one.id"><b>未办理：{{ plainText(one.title) }}</b><small>{{ one.why }}</small></li>
     </ul>
     <form v-if="kinds.length" @submit.prevent="sign">
       <label v-if="opinionPapers" :title="`记入${opinionPapers}`"><span>意见</span><el-input v-model="opinion" maxlength="500" /></label>
-      <label><span>口令</span><el-input v-model="secret" type="password" autocomplete="off" placeholder="登录口令或者动态码" /></label>
+      <label><span>密码</span><el-input v-model="secret" type="password" autocomplete="off" placeholder="登录密码或动态码" /></label>
       <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
       <el-button type="primary" native-type="submit" :loading="signing.running">批准并签名（{{ signing.ticked.length }} 件）</el-button>
-      <small>每件分别署名、留痕；您看过以后又有改动的，不予签出</small>
+      <small>每件分别署名并记录；审阅后又有改动的事项不予签出</small>
     </form>
   </section>
 </template>

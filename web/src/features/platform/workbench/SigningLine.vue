@@ -28,7 +28,7 @@ const clock = computed(() => {
 })
 
 async function sendBack() {
-  const answer = await ElMessageBox.prompt(`${title.value}。理由会告诉经办人，并留在办理记录里。`, '退回的理由', {
+  const answer = await ElMessageBox.prompt(`${title.value}。理由将告知经办人，并记入办理记录。`, '退回的理由', {
     confirmButtonText: '退回', cancelButtonText: '取消', inputValidator: value => Boolean(value?.trim()) || '请填写理由',
   }).catch(() => undefined)
   if (answer) await perform(() => props.signing.sendBack(props.row, answer.value.trim()))

@@ -23,7 +23,7 @@ const sections = computed(() => groupsOf(props.signing.rows, row => row.item.gro
       {{ section.title }} <small>{{ section.kinds }}</small>
       <button v-if="section.routine.length > 1 && !section.routine.every(signing.has)" type="button" class="as-link" :disabled="signing.running"
         @click="signing.tick(section.routine, true)">
-        勾选这 {{ section.routine.length }} 件
+        勾选以上 {{ section.routine.length }} 件
       </button>
     </h2>
     <ul><SigningLine v-for="row in section.shown" :key="row.item.id" :row="row" :signing="signing" :first="row === signing.rows[0]" /></ul>

@@ -20,7 +20,7 @@ const isOwn = (item: Item) => inbox.todo.some(own => own.id === item.id && own.s
 const sections = computed(() => {
   const parts = (load.data.value ?? []).map(({ items }) => items)
   const otherSections = parts.flatMap((items, at) => plainSection(props.parts[at]!.title, items.filter(item => !isOwn(item)), 'step'))
-  return [...plainSection(props.ownTitle ?? '等您办理', parts.flat().filter(isOwn)), ...otherSections]
+  return [...plainSection(props.ownTitle ?? '待您办理', parts.flat().filter(isOwn)), ...otherSections]
 })
 </script>
 
@@ -29,7 +29,7 @@ const sections = computed(() => {
     <PageTitle><small v-if="sections.length" class="hint">{{ empty }}</small></PageTitle>
     <LoadState :load="load">
       <WorkSections :sections="sections" />
-      <EmptyState v-if="!sections.length && !hasMore" kind="empty" title="暂无要办的事项" :detail="empty"><PageButton to="/cases" /></EmptyState>
+      <EmptyState v-if="!sections.length && !hasMore" kind="empty" title="暂无待办事项" :detail="empty"><PageButton to="/cases" /></EmptyState>
     </LoadState>
   </div>
 </template>

@@ -111,17 +111,17 @@ function describeBundle(items: Item[], alike: string, on?: string): Omit<Row, 'k
   const tags = tally(items.map(item => item.tag ?? item.kind), '项')
   const names = `${[...new Set(items.map(whoseOf))].slice(0, 3).join('、')}${count > 3 ? '等' : ''}`
   const tag = items.every(item => item.tag === first.tag) ? first.tag : undefined
-  if (alike === LATER) return { lead: `${count} 项检查排在以后，最早 ${dayText(on!)}`, about: tags, word: '查看排班', path: '/tasks/week', on }
+  if (alike === LATER) return { lead: `${count} 项检查安排在今日之后，最早 ${dayText(on!)}`, about: tags, word: '查看排班', path: '/tasks/week', on }
   if (alike === SAME_STEP) {
     const lead = items.every(item => item.matter && item.matter === first.matter) ? `${leadOf(first)}，共 ${count} 件` : `${first.kind} ${count} 件，等待${first.step}`
     return { lead, about: names, word: '逐件办理', path: first.path }
   }
   if (alike === 'accept') return { lead: `${count} 项新任务`, about: tags, word: '全部接受', many: 'accept' }
-  if (alike === 'review') return { lead: `${count} 家未发现问题`, about: `${names} · 核验前随机点出几家，请先打开看`, word: '批量核验', many: 'finish' }
-  if (alike === 'close') return { lead: `${count} 家未发现问题，已经核验`, about: names, word: '批量办结', many: 'close' }
+  if (alike === 'review') return { lead: `${count} 家未发现问题`, about: `${names} · 核验前随机抽取若干家，请先打开查看`, word: '批量核验', many: 'finish' }
+  if (alike === 'close') return { lead: `${count} 家未发现问题，已核验`, about: names, word: '批量办结', many: 'close' }
   if (alike.startsWith('send:')) {
     const path = `/${first.tag === '双随机' ? 'draws' : 'campaigns'}/${alike.slice('send:'.length)}`
-    return { lead: `${count} 项${first.tag}任务尚未派人`, about: names, word: '去派发', path }
+    return { lead: `${count} 项${first.tag}任务尚未派发`, about: names, word: '去派发', path }
   }
   if (first.type === 'complaint') {
     const kinds = tally(items.map(item => leadOf(item).split('：')[0]!), '件')
@@ -204,7 +204,7 @@ export function headlineOf(total: number, toSign: readonly Item[], items: readon
   // The row of a campaign stands for an unknown number of sites.
   const errands = own.filter(item => errandOf(item) && item.type !== 'campaign')
   const sites = new Set(errands.filter(item => (visits?.get(item.id) ?? lastDayOf(item) ?? '~') <= today).map(whoseOf))
-  if (sites.size) return `今天要去 ${sites.size} 处现场`
+  if (sites.size) return `今日有 ${sites.size} 处现场待检查`
   const dueToday = own.filter(item => !isLate(item, now) && lastDayOf(item) === today).length
   return dueToday ? `${dueToday} 件今天到期` : total ? `共 ${total} 件待办` : '暂无待办事项'
 }

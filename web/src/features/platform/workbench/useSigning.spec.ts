@@ -38,9 +38,9 @@ it('gives the password once, sends each kind with the versions shown, and keeps 
   const rows = shallowRef([row('a', 'countersignature'), row('b', 'case')])
   const signing = useSigning(rows, () => Promise.resolve())
   signing.tick(rows.value, true)
-  await signing.signTicked('口令', '同意')
+  await signing.signTicked('密码', '同意')
   expect(sent).toEqual([
-    ['/api/session/confirm', { secret: '口令' }],
+    ['/api/session/confirm', { secret: '密码' }],
     ['/api/many/sign', { type: 'countersignature', act: 'sign', things: [{ id: 'a', version: 1 }], body: {} }],
     ['/api/many/sign', { type: 'case', act: 'approveFiling', things: [{ id: 'b', version: 1 }], body: { opinion: '同意' } }],
   ])

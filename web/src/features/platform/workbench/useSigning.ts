@@ -14,7 +14,7 @@ export function groupsOf(rows: readonly SigningRow[], keyOf: (row: SigningRow) =
   return [...new Set(rows.map(keyOf))].map(key => rows.filter(row => keyOf(row) === key))
 }
 
-const CHANGED_TEXT = '您勾选以后，这一件有了改动。请重新看过再签。'
+const CHANGED_TEXT = '勾选后该事项已有改动，请重新审阅后再签批。'
 
 /** Tracks the rows that the head has ticked and signs them through the bulk actions. Each entity is sent with the version whose summary the head was shown. */
 export function useSigning(rows: Readonly<Ref<readonly SigningRow[]>>, reload: () => Promise<void>) {
@@ -40,7 +40,7 @@ export function useSigning(rows: Readonly<Ref<readonly SigningRow[]>>, reload: (
     if (running.value) return
     for (const row of ticked.value) {
       const freshRow = now.find(one => one.item.id === row.item.id)
-      if (!freshRow) leaveOut(row, '这一件已经不在您的待签事项里。')
+      if (!freshRow) leaveOut(row, '该事项已不在您的待签事项中。')
       else if (!routineOf(freshRow) || JSON.stringify(freshRow.brief) !== JSON.stringify(row.brief)) leaveOut(row, CHANGED_TEXT)
     }
   })
@@ -65,7 +65,7 @@ export function useSigning(rows: Readonly<Ref<readonly SigningRow[]>>, reload: (
     ;[running.value, leftOut.value] = [true, []]
     try {
       const done = await work()
-      if (done) showSuccess(`已${word} ${done} 件${leftOut.value.length ? `，${leftOut.value.length} 件没有签` : ''}`)
+      if (done) showSuccess(`已${word} ${done} 件${leftOut.value.length ? `，${leftOut.value.length} 件未签批` : ''}`)
     }
     finally {
       // The signed rows are still shown until the reload ends, so `running` stays true until then.

@@ -51,7 +51,7 @@ async function readCertificates() {
   if (!certificates) return
   trust.value = { ids: cameraIds, certificates }
   if (certificates.length) isTrustOpen.value = true
-  else ElMessage.warning('没有需要信任的证书：已经受信任，或者摄像机现在连接不上')
+  else ElMessage.warning('没有需要信任的证书：证书已受信任，或摄像机当前无法连接')
 }
 
 async function saveTrust() {
@@ -61,7 +61,7 @@ async function saveTrust() {
 }
 
 async function distrust() {
-  if (!await confirmAction('取消后，从这些 https 地址取不到图片，直到重新信任。', '取消信任')) return
+  if (!await confirmAction('取消后，将无法从这些 https 地址获取图片，直到重新信任。', '取消信任')) return
   if (await perform(() => call('POST', '/api/cameras/certificates', { ids: ids.value, certificates: [] }), '已取消信任')) emit('done')
 }
 
@@ -71,11 +71,11 @@ async function check() {
 }
 
 async function setSwitches(switches: { records?: boolean, pictureIgnored?: boolean }) {
-  if (switches.records === false && !await confirmAction('停止后，循环录像会被清除，超标时不再留存录像。已留存的录像不受影响。', '停止录像')) return
+  if (switches.records === false && !await confirmAction('停止后，循环录像将被清除，超标时不再留存录像。已留存的录像不受影响。', '停止录像')) return
   const cameraIds = ids.value
   const result = await perform(() => call('POST', '/api/cameras/switches', { ids: cameraIds, ...switches }))
   if (!result) return
-  showSuccess(`已设置 ${result.count} 台${result.count < cameraIds.length ? `，另有 ${cameraIds.length - result.count} 台没有 rtsp 地址，不能录像` : ''}`)
+  showSuccess(`已设置 ${result.count} 台${result.count < cameraIds.length ? `，另有 ${cameraIds.length - result.count} 台无 rtsp 地址，无法录像` : ''}`)
   emit('done')
 }
 </script>
@@ -94,17 +94,17 @@ async function setSwitches(switches: { records?: boolean, pictureIgnored?: boole
     <el-button v-if="cameras.some(camera => camera.pictureIgnored)" size="small" @click="setSwitches({ pictureIgnored: false })">恢复检查画面</el-button>
     <el-button v-if="cameras.length === 1" size="small" :loading="isChecking" @click="check">立即检查</el-button>
     <RequestForm v-model:open="isLoginOpen" path="/api/cameras/account" :title="`设置 ${formCameras.length} 台摄像机的账号`" verb="保存"
-      next="密码加密保存，不再显示。地址改动后要重新设置。" :initial="{ account: formCameras[0]?.account }"
+      next="密码加密保存，不再显示。地址改动后须重新设置。" :initial="{ account: formCameras[0]?.account }"
       :overrides="{ password: { kind: 'password' }, allowsPlain: { kind: 'tick' } }" :send="sendLogin" @done="emit('done')">
-      <template #above><p class="hosts">密码将用于：{{ plainText(hosts.join('、')) || '还没有填写地址' }}</p></template>
+      <template #above><p class="hosts">密码将用于：{{ plainText(hosts.join('、')) || '尚未填写地址' }}</p></template>
     </RequestForm>
-    <ActionDialog v-model="trust" v-model:open="isTrustOpen" title="信任摄像机自带的证书" verb="信任" :save="saveTrust" next="以后如果换了证书，要重新信任。" @done="emit('done')">
-      <p>系统核实不了下面的证书。信任以后，摄像机的密码会发给出示它的设备，请先同运维单位核对指纹。</p>
+    <ActionDialog v-model="trust" v-model:open="isTrustOpen" title="信任摄像机自带的证书" verb="信任" :save="saveTrust" next="更换证书后须重新信任。" @done="emit('done')">
+      <p>系统无法核实以下证书。信任后，摄像机密码将发送给出示该证书的设备，请先与运维单位核对指纹。</p>
       <p v-for="each in trust.certificates" :key="each.host" class="gap-around">
         <strong>{{ each.host }}</strong> 的 SHA-256 指纹：<br><code>{{ each.fingerprint.replace(/.{8}/g, '$& ') }}</code>
       </p>
     </ActionDialog>
-    <RequestForm v-model:open="isNoteOpen" path="/api/cameras/note" title="登记处理情况" verb="登记" next="登记后不再列入待办；恢复以后再出异常，会重新提醒。"
+    <RequestForm v-model:open="isNoteOpen" path="/api/cameras/note" title="登记处理情况" verb="登记" next="登记后不再列入待办；恢复后如再次异常，将重新提醒。"
       :extra-body="{ ids }" @done="emit('done')" />
   </div>
 </template>

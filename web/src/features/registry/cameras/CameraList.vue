@@ -18,13 +18,13 @@ const noneConnected = computed(() => Boolean(summary.data.value?.total) && summa
 <template>
   <ListPage name="cameras" path="/api/cameras" search-for="企业、点位、排放口、地址" :row-title="row => row.name"
     :selectable="session.may('editSources')"
-    :empty="{ title: '暂无摄像机', detail: '在企业档案的“档案内容”中登记摄像机，或者把视频平台的地址清单成批导入。' }">
+    :empty="{ title: '暂无摄像机', detail: '在企业档案的“档案内容”中登记摄像机，或将视频平台的地址清单批量导入。' }">
     <template #actions><el-button v-if="session.may('editSources')" @click="$router.push('/cameras/import')">导入摄像机</el-button></template>
-    <template #filters="{ filter }"><el-tag v-if="filter.enterpriseId" closable @close="filter.enterpriseId = ''">只看一家企业</el-tag></template>
+    <template #filters="{ filter }"><el-tag v-if="filter.enterpriseId" closable @close="filter.enterpriseId = ''">按企业筛选</el-tag></template>
     <template #above>
       <div class="note">
         <p v-if="noneConnected" class="none" role="status">
-          <b>已登记的摄像机都还没有接入，所以看不到画面。</b>请系统管理员在“系统设置 › 摄像机”中填写它们所在的网段；地址没有填写的，请在企业档案中补上。
+          <b>已登记的摄像机均未接入，无法查看画面。</b>请系统管理员在“系统设置 › 摄像机”中填写摄像机所在网段；如未填写地址，请在企业档案中补充。
         </p>
         <MediaMissing v-else />
       </div>

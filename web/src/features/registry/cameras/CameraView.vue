@@ -42,12 +42,12 @@ async function takePicture() {
         :signal="offer => call('POST', `/api/cameras/${camera.id}/watch`, offer)" />
     </MediaMissing>
     <div>
-      <el-button size="small" :loading="isTaking" @click="takePicture">看当前图片</el-button>
+      <el-button size="small" :loading="isTaking" @click="takePicture">查看当前图片</el-button>
       <RequestButton v-if="row.records" :path="`/api/cameras/${camera.id}/clips`" word="留存一段录像" verb="留存" permission="standDuty" size="small"
         next="从循环录像中截取，作为证据保存，不能删除。" :initial="() => ({ from: clipStart, minutes: 2 })" @open="clipStart = isoText(about ?? Date.now() - 120_000)" />
     </div>
     <figure v-if="snapshot">
-      <img :src="snapshot.picture" :alt="`${plainText(row.name)}的图片`"><figcaption class="hint">{{ shortText(snapshot.at) }} 的图片，没有留存</figcaption>
+      <img :src="snapshot.picture" :alt="`${plainText(row.name)}的图片`"><figcaption class="hint">{{ shortText(snapshot.at) }} 的图片，未留存</figcaption>
     </figure>
     <CameraActs :cameras="[row]" @done="load.reload()" />
     <ClipLines :of="{ cameraId: camera.id }" />

@@ -22,7 +22,7 @@ const openCamera = shallowRef<RowOf<'/api/cameras'>>()
 
 <template>
   <p v-if="cameras.length" class="no-print in-row gap-around">
-    <el-button v-for="camera in cameras" :key="camera.id" size="small" @click="openCamera = camera">看画面：{{ plainText(camera.name) }}</el-button>
+    <el-button v-for="camera in cameras" :key="camera.id" size="small" @click="openCamera = camera">查看画面：{{ plainText(camera.name) }}</el-button>
   </p>
   <ClipLines v-if="period" :key="period.since + period.until" :of="period" />
   <FormDrawer v-if="openCamera" :model-value="true" :title="plainText(openCamera.name)" @update:model-value="openCamera = undefined">

@@ -28,7 +28,7 @@ const cappedGroups = computed(() => {
     </li>
     <li v-for="one in cappedGroups" :key="one.name">“{{ one.name }}”小计 −{{ one.sum }} 分，按上限计 −{{ one.most }} 分</li>
   </ul>
-  <p v-else class="hint">没有扣分情形。</p>
+  <p v-else class="hint">暂无扣分情形。</p>
 </template>
 
 <style scoped>

@@ -23,13 +23,13 @@ function describeForm({ objection, deductions }: EntityOf<typeof path>, act: str
       ['书面告知', rating.toldOn], ['公布日期', rating.publishedOn], ['企业提出', rating.objection], ['答复', rating.answer]]"
     :looks="{ review: { primary: true }, repair: { primary: true } }" :form="describeForm">
     <template #default="{ thing }">
-      <p v-if="thing.state === 'told'" class="hint">异议期满后由执法负责人或者法制审核人员公布。企业没有账号的，由监管科室或者监控中心登记书面告知，异议期从告知之日起算。</p>
-      <p v-else-if="thing.state === 'reviewed'" class="hint">等执法负责人或者法制审核人员公布。</p>
-      <p v-else-if="thing.state !== 'published'" class="hint">等局领导、执法负责人或者监管科室复核；作出初评的人不能复核。</p>
+      <p v-if="thing.state === 'told'" class="hint">异议期满后由执法负责人或法制审核人员公布。如企业无账号，由监管科室或监控中心登记书面告知，异议期从告知之日起算。</p>
+      <p v-else-if="thing.state === 'reviewed'" class="hint">待执法负责人或法制审核人员公布。</p>
+      <p v-else-if="thing.state !== 'published'" class="hint">待局领导、执法负责人或监管科室复核；作出初评的人员不得复核。</p>
       <p v-if="thing.fileIds.length">企业提交的材料：<FileLinks :ids="thing.fileIds" /></p>
       <h3 class="subheading">扣分情形</h3>
       <DeductionTable :deductions="thing.deductions" />
-      <p class="hint">满分 100 分；同一项目扣分有上限，一票否决的直接评为环保不良企业。<RouterLink :to="`/sources/${thing.enterpriseId}`">企业档案</RouterLink></p>
+      <p class="hint">满分 100 分；同一项目扣分有上限，存在一票否决情形时直接评为环保不良企业。<RouterLink :to="`/sources/${thing.enterpriseId}`">企业档案</RouterLink></p>
     </template>
   </WorkflowPage>
 </template>

@@ -13,14 +13,14 @@ const addFirmsToNotify = (answer: unknown) => firmsToNotify.value.push(...(answe
 <template>
   <ListPage name="credit" path="/api/credit-ratings" search-for="企业、异议、答复"
     :row-path="row => `/credit/${row.id}`" :shows="['enterpriseName', 'year', 'level', 'points', 'state', 'notice', 'objectUntil', 'publishedOn']"
-    :empty="{ title: '暂无信用评价', detail: '初评按处罚、超标和督办记录为重点排污单位计分；企业可以提出异议，期满后公布。' }">
+    :empty="{ title: '暂无信用评价', detail: '初评按处罚、超标和督办记录为重点排污单位计分；企业可提出异议，期满后公布。' }">
     <template #actions="{ reload }">
-      <RequestButton path="/api/credit-ratings" word="开展初评" permission="editSources" next="有账号的企业随即收到结果，异议期从今天起算；没有账号的，从书面告知之日起算。"
+      <RequestButton path="/api/credit-ratings" word="开展初评" permission="editSources" next="有账号的企业随即收到结果，异议期自今日起算；无账号的企业自书面告知之日起算。"
         :initial="() => ({ year: lastYear() })" @done="answer => { addFirmsToNotify(answer); reload() }" />
     </template>
     <template #above>
       <p v-if="firmsToNotify.length" class="note inset"
-        role="status">这 {{ firmsToNotify.length }} 家没有账号，请书面告知初评结果和异议期限，再在下表勾选，登记书面告知：{{ firmsToNotify.map(plainText).join('、') }}</p>
+        role="status">以下 {{ firmsToNotify.length }} 家企业无账号，请书面告知初评结果和异议期限，再在下表勾选，登记书面告知：{{ firmsToNotify.map(plainText).join('、') }}</p>
     </template>
   </ListPage>
 </template>

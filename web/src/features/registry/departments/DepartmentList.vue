@@ -30,7 +30,7 @@ async function addSelected() {
 
 <template>
   <ListPage name="departments" path="/api/departments" search-for="全称、别名" :row-path="row => `/departments/${row.id}`"
-    :empty="{ title: '尚未登记外部门', detail: '交办、移送和发函时从这里选单位。点“添加常见部门”，公安、住建、城管、水利和各乡镇一次加齐。' }">
+    :empty="{ title: '尚未登记外部门', detail: '交办、移送和发函时从本名录选择单位。点击“添加常见部门”，可一次添加公安、住建、城管、水利部门和各乡镇。' }">
     <template #actions="{ reload }">
       <template v-if="session.may('checkOrders')">
         <el-button @click="perform(openUsualDialog)">添加常见部门</el-button>
@@ -38,11 +38,11 @@ async function addSelected() {
       </template>
       <RequestButton path="/api/departments" word="登记部门" permission="checkOrders" @done="reload" />
       <ActionDialog v-model="selection" v-model:open="isDialogOpen" title="添加常见部门" :verb="`添加 ${selection.names.length} 个`" wide :save="addSelected"
-        next="名称与当地不同的，添加后再修改。" @done="reload">
+        next="如名称与当地不同，可在添加后修改。" @done="reload">
         <el-checkbox-group v-if="usualNames.length" v-model="selection.names" class="usual" aria-label="常见部门">
           <el-checkbox v-for="name in usualNames" :key="name" :value="name">{{ name }}</el-checkbox>
         </el-checkbox-group>
-        <p v-else class="hint">常见的部门都已经在名录里。</p>
+        <p v-else class="hint">常见部门均已在名录中。</p>
       </ActionDialog>
     </template>
   </ListPage>

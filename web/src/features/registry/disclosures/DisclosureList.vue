@@ -23,7 +23,7 @@ function edit(row: Row) { [editedRow.value, isFormOpen.value] = [row, true] }
 <template>
   <ListPage name="disclosures" path="/api/disclosures" :looks="{ done: { label: '已披露', kind: 'text' } }" :initial="{ year: String(year) }"
     :states="[{ key: 'missing', word: '有未披露' }, { key: 'whole', word: '全部披露' }]" search-for="企业名称"
-    :empty="{ title: '没有重点排污单位', detail: '列入重点排污单位名录的企业每年要披露环境信息，披露情况在这里汇总。' }">
+    :empty="{ title: '暂无重点排污单位', detail: '列入重点排污单位名录的企业每年须披露环境信息，披露情况在此汇总。' }">
     <template #filters="{ filter }">
       <el-select v-model="filter.year" aria-label="报告年度" @change="(chosen: string) => { year = Number(chosen) }">
         <el-option v-for="one in years" :key="one" :value="String(one)" :label="`${one} 年度`" />

@@ -32,7 +32,7 @@ const isUnknownOutlet = (field: EntryField) => {
   const typed = model.value.answers[field.code]?.trim()
   return field.code === 'outlet' && typed && outlets.data.value && !outlets.data.value.some(outlet => outlet.code === typed)
 }
-const hintOf = (field: EntryField) => (isUnknownOutlet(field) ? `这家企业没有登记排放口${model.value.answers[field.code]}，请核对编号，或者先新增排放口。` : field.hint ?? undefined)
+const hintOf = (field: EntryField) => (isUnknownOutlet(field) ? `该企业未登记排放口${model.value.answers[field.code]}，请核对编号，或先新增排放口。` : field.hint ?? undefined)
 const checkRequired = (values: typeof model.value) =>
   Object.fromEntries(props.kind.fields.filter(field => field.required && !values.answers[field.code]?.trim()).map(field => [field.code, [`请填写${field.name}。`]]))
 
@@ -55,12 +55,12 @@ async function save() {
         :example="field.example ?? undefined" :choices="field.choices.map(word => [word, word] as const)"
         :offers="offersOf(field)" />
     </FormField>
-    <FormField v-if="isBureau" v-slot="{ id }" field="origin" label="来源" hint="各来源说法不一时并列显示，按固定次序取一个为准。">
+    <FormField v-if="isBureau" v-slot="{ id }" field="origin" label="来源" hint="各来源信息不一致时并列显示，按固定次序取其一为准。">
       <RequestInput :id="id" v-model="model.origin" kind="choice" required :choices="table.origins.map(origin => [origin.code, origin.name] as const)"
         :disabled="Boolean(entry)" />
     </FormField>
     <FormField v-slot="{ id }" field="from" label="起始日期" hint="自哪一天起是这样；不清楚的留空。"><RequestInput :id="id" v-model="model.from" kind="day" /></FormField>
-    <FormField v-slot="{ id }" field="until" label="截止日期" hint="仍然有效的留空。"><RequestInput :id="id" v-model="model.until" kind="day" /></FormField>
+    <FormField v-slot="{ id }" field="until" label="截止日期" hint="仍然有效时留空。"><RequestInput :id="id" v-model="model.until" kind="day" /></FormField>
     <FormField v-slot="{ id }" field="files" label="附件"><RequestInput :id="id" v-model="model.files" kind="files" /></FormField>
     <FormField v-slot="{ id }" field="note" label="备注"><RequestInput :id="id" v-model="model.note" kind="long" :most="1000" /></FormField>
   </FormPage>

@@ -30,7 +30,7 @@ const rows = computed(() => (load.data.value?.items ?? []).filter(row => row.per
     <h2 class="gap-below">许可排放量 <small>{{ year }} 年至{{ past ? ` ${dayName(day)}` : '今' }}，吨</small></h2>
     <LoadState :load="load" :rows="3">
       <template #default>
-        <p v-if="!rows.length" class="hint">没有登记许可年排放量，或者本年暂无排放量。</p>
+        <p v-if="!rows.length" class="hint">未登记许可年排放量，或本年暂无排放量。</p>
         <template v-else>
           <div v-for="row in rows" :key="row.name" class="row">
             <span>{{ row.name }}</span>
@@ -40,7 +40,7 @@ const rows = computed(() => (load.data.value?.items ?? []).filter(row => row.per
             </span>
             <span class="figure"><b>{{ row.total === 0 && row.lost ? '无数据' : shortNumber(row.total) }}</b><small>/{{ shortNumber(row.permit) }}</small></span>
           </div>
-          <p class="hint"><i class="now" /> {{ past ? dayName(day) : '今天' }}按时间应到的位置</p>
+          <p class="hint"><i class="now" /> {{ past ? dayName(day) : '今天' }}按时间进度应达到的位置</p>
           <template v-for="row in rows" :key="row.name">
             <p v-if="row.share > 1" class="bad fault">{{ row.name }}已超过许可量。</p>
             <p v-else-if="row.usedUp" class="near caution"><b>{{ row.name }}约 {{ dayName(row.usedUp) }}用完许可量</b>，按近 30 天的速度</p>

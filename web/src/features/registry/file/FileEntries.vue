@@ -25,7 +25,7 @@ watch(() => props.entries, () => void cameras.reload())
 function cameraTag(entry: Entry) {
   if (props.past || entry.kind !== 'camera' || !entry.counts || (entry.until !== null && entry.until < today())) return undefined
   const state = cameras.data.value?.find(camera => camera.id === entry.id)
-  return !state ? { word: '未接入', tone: 'paused' as const, title: '没有填写地址，或者地址不在管理员设置的摄像机网段内' }
+  return !state ? { word: '未接入', tone: 'paused' as const, title: '未填写地址，或地址不在管理员设置的摄像机网段内' }
     : state.condition === 'silent' ? { word: `${shortText(state.since)} 起无应答`, tone: 'bad' as const, title: state.fault }
     : { ...words.CameraCondition[state.condition], title: state.detail || `自 ${shortText(state.since)}` }
 }
@@ -82,7 +82,7 @@ function onSaved() { editTarget.value = undefined; emit('changed') }
                   </td>
                   <td class="acts">
                     <a v-for="file in entry.files" :key="file.id" :href="`/api/files/${file.id}`" :download="file.name">{{ plainText(file.name) }}</a>
-                    <RouterLink v-if="cameraTag(entry) && session.may('readDuty')" :to="`/cameras?enterpriseId=${source}`">看画面</RouterLink>
+                    <RouterLink v-if="cameraTag(entry) && session.may('readDuty')" :to="`/cameras?enterpriseId=${source}`">查看画面</RouterLink>
                     <template v-if="editable">
                       <button v-if="mayEdit(entry)" type="button" class="as-link" @click="editTarget = { kind, entry }">修改</button>
                       <button v-if="session.may('editSources')" type="button" class="as-link" @click="entryToRemove = entry">删除</button>
@@ -100,7 +100,7 @@ function onSaved() { editTarget.value = undefined; emit('changed') }
           :entry="editTarget.entry"
           :others="entries" @saved="onSaved" @cancel="close" />
       </FormDrawer>
-      <RequestForm v-model:open="isRemoveOpen" :path="`/api/entries/${entryToRemove?.id ?? ''}/remove`" title="删除登记有误的条目" verb="删除" next="不再有效的条目请填写截止日期，不要删除。"
+      <RequestForm v-model:open="isRemoveOpen" :path="`/api/entries/${entryToRemove?.id ?? ''}/remove`" title="删除登记有误的条目" verb="删除" next="不再有效的条目请填写截止日期，请勿删除。"
         :extra-body="{ version: entryToRemove?.version }" @done="emit('changed')" />
     </template>
   </LoadState>

@@ -12,7 +12,7 @@ const titleOf = (title: string) => title.replace(props.name, '').trim() || title
 <template>
   <section class="card open" aria-label="未办结">
     <h2>{{ past ? '当日未办结' : '未办结' }} <small v-if="matters.length">{{ matters.length }} 件</small></h2>
-    <p v-if="!matters.length" class="hint">{{ past ? `${past}没有未办结的督办、检查和案件。` : '没有未办结的督办、检查和案件。' }}</p>
+    <p v-if="!matters.length" class="hint">{{ past ? `${past}暂无未办结的督办、检查和案件。` : '暂无未办结的督办、检查和案件。' }}</p>
     <ul v-else>
       <li v-for="matter in matters" :key="matter.id">
         <DeadlineTag v-if="matter.dueAt" :due="matter.dueAt" />

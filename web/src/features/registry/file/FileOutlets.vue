@@ -42,7 +42,7 @@ async function loadOutlet(outlet: Outlet, until: number): Promise<OutletStatus> 
   }
 }
 const stateOf = (one: OutletStatus) => (one.worst < 0 ? { word: '没有数据', tone: 'paused' as const }
-  : one.worst > 1 ? { word: '超限', tone: 'bad' as const }
+  : one.worst > 1 ? { word: '高于限值', tone: 'bad' as const }
   : one.worst >= 0.8 ? { word: '接近', tone: 'near' as const }
   : { word: '正常', tone: 'good' as const })
 const limitText = (factor: FactorStatus) => (factor.lower === null ? `/${factor.limit}` : `/${factor.lower}-${factor.limit}`)
@@ -55,7 +55,7 @@ const at = computed(() => load.data.value?.map(one => one.at).filter(Boolean).so
       <h2>排放口 <small v-if="at">{{ shortText(at) }} 小时值和前 24 小时</small></h2>
       <RouterLink v-if="shownOutlets.length" :to="`/readings?outlets=${shownOutlets.map(outlet => outlet.id).slice(0, 6).join(',')}`">在图表中打开 ›</RouterLink>
     </header>
-    <p v-if="!shownOutlets.length" class="hint empty">没有受限值约束的排放口。登记排放口和限值后，这里显示最近 24 小时。</p>
+    <p v-if="!shownOutlets.length" class="hint empty">暂无受限值约束的排放口。登记排放口和限值后，在此显示最近 24 小时。</p>
     <LoadState v-else :load="load" :rows="4">
       <template #default="{ data }">
         <div v-for="one in data.slice(0, 1)" :key="one.outlet.id" class="first">
@@ -77,7 +77,7 @@ const at = computed(() => load.data.value?.map(one => one.at).filter(Boolean).so
               <b>{{ one.factors[0].last === null ? '无数据' : shortNumber(one.factors[0].last) }}</b><small>{{ limitText(one.factors[0]) }}</small></span>
           </li>
         </ul>
-        <p v-if="limitedOutlets.length > maxShown" class="hint empty">这里显示 {{ maxShown }} 个排放口，另有 {{ limitedOutlets.length - maxShown }} 个见“实时数据”。</p>
+        <p v-if="limitedOutlets.length > maxShown" class="hint empty">此处显示 {{ maxShown }} 个排放口，另有 {{ limitedOutlets.length - maxShown }} 个见“实时数据”。</p>
       </template>
     </LoadState>
   </section>

@@ -148,7 +148,7 @@ function onSaved() {
                 <StateTag v-if="hasOutlets || data.state !== 'operating'" :word="data.condition" :tone="data.conditionTone" />
                 <StateTag v-if="data.lists.some(list => list.exemptsFromVisit)" word="无线索免于现场检查" tone="good" />
               </h1>
-              <p v-if="data.mergedInto && !pastDay"><RouterLink :to="`/sources/${data.mergedInto}`">这份档案已经并入另一家，打开留下的档案 ›</RouterLink></p>
+              <p v-if="data.mergedInto && !pastDay"><RouterLink :to="`/sources/${data.mergedInto}`">该档案已并入其他企业，打开保留的档案 ›</RouterLink></p>
               <p class="sub">
                 <span v-if="kind && kind.code !== 'industry'">{{ kind.name }}</span>
                 <span>{{ data.divisionName }}</span><span v-if="data.industryName">{{ data.industryName }}</span>
@@ -166,11 +166,11 @@ function onSaved() {
                 </RouterLink>
               </p>
               <p v-if="mayKeep && data.lacks.length" class="no-print caution">
-                制作文书还缺：{{ data.lacks.join('、') }}
+                制作文书尚缺：{{ data.lacks.join('、') }}
                 <button type="button" class="as-link" @click="openForm = { form: 'enterprise' }">补全</button>
               </p>
             </div>
-            <div v-if="pastDay" class="acts in-row"><b class="caution">这是 {{ dayWord }} 24:00 的档案，之后的变化不显示</b><el-button @click="pickDay(null)">回到现在</el-button>
+            <div v-if="pastDay" class="acts in-row"><b class="caution">当前为 {{ dayWord }} 24:00 的档案，不含此后的变化</b><el-button @click="pickDay(null)">回到现在</el-button>
               <el-button :loading="isExporting" @click="exportFile('pdf')">导出当天档案</el-button></div>
             <div v-else class="acts no-print in-row">
               <el-button v-if="ownMatter" type="primary" @click="router.push(ownMatter.path)">{{ ownMatter.kind }}：{{ ownMatter.step }}</el-button>
@@ -207,7 +207,7 @@ function onSaved() {
           <div class="time no-print">
             <span class="switch">
               <button type="button" :aria-pressed="!pastDay" @click="pickDay(null)">现在</button>
-              <el-date-picker :model-value="pastDay || null" value-format="YYYY-MM-DD" placeholder="某一天" aria-label="查看某一天的档案" :clearable="false"
+              <el-date-picker :model-value="pastDay || null" value-format="YYYY-MM-DD" placeholder="某一天" aria-label="查看历史档案" :clearable="false"
                 :disabled-date="isOutOfRange" @update:model-value="(chosen: string) => pickDay(chosen)" />
             </span>
             <YearStrip :from="stripFrom" :weeks="weeks.data.value ?? []" :events="history.data.value ?? []" :day="day" @pick="pickDay" />

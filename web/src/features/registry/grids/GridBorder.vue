@@ -68,7 +68,7 @@ function restartDrawing() { [drawnRing.value, model.value.shape, drawing.value, 
 const save = () => call('PUT', `/api/grids/${props.grid.id}/border`, {
   ...model.value, version: savedBorders.value.find(one => one.id === props.grid.id)?.version ?? 0,
 })
-const check = () => ({ shape: model.value.shape && !fault.value ? undefined : ['请在地图上画出边界，或者选择文件。'] })
+const check = () => ({ shape: model.value.shape && !fault.value ? undefined : ['请在地图上画出边界，或选择文件。'] })
 </script>
 
 <template>
@@ -78,9 +78,9 @@ const check = () => ({ shape: model.value.shape && !fault.value ? undefined : ['
         @drawn="closeRing" />
       <p class="hint">{{ drawing ? '沿边界逐点点击，双击结束。' : '' }}<button v-if="!drawing" type="button" class="as-link" @click="restartDrawing">重新画</button></p>
     </FormField>
-    <FormField v-slot="{ id }" field="file" label="或者导入文件" hint="地图文件，或者每个拐点一行的坐标表">
+    <FormField v-slot="{ id }" field="file" label="或导入文件" hint="地图文件，或每个拐点一行的坐标表">
       <FileChoice :id="id" accept=".geojson,.json,.topojson,.kml,.ovkml,.kmz,.gpx,.zip,.xlsx,.xls,.csv" @chosen="readFile" />
-      <el-select v-if="fileShapes.length > 1" :model-value="pickedIndexes" multiple filterable placeholder="文件里有几个图形，请选出属于这个网格的" aria-label="属于这个网格的图形"
+      <el-select v-if="fileShapes.length > 1" :model-value="pickedIndexes" multiple filterable placeholder="文件中有多个图形，请选择属于该网格的图形" aria-label="属于该网格的图形"
         @update:model-value="pickShapes">
         <el-option v-for="(one, at) in fileShapes" :key="at" :value="at" :label="plainText(one.name)" />
       </el-select>

@@ -33,7 +33,7 @@ async function startPatrol(row: Row) {
 <template>
   <ListPage name="grids" path="/api/grids" search-for="网格、网格长、网格员" :row-title="row => row.name"
     :shows="['name', 'late', 'lastAt', 'keeper', 'walks', 'coverage', 'minutes', 'problems', 'workers', 'parent']"
-    :empty="{ title: '暂无网格', detail: '由监管科室或者监控中心岗位按市、县、乡镇划定网格，登记网格长和网格员；巡查发现的问题登记为线索，检查和处罚由执法人员办理。' }">
+    :empty="{ title: '暂无网格', detail: '由监管科室或监控中心岗位按市、县、乡镇划定网格，登记网格长和网格员；巡查发现的问题登记为线索，检查和处罚由执法人员办理。' }">
     <template #actions>
       <el-button v-if="session.may('registerClues')" @click="router.push({ path: '/clues/new', query: { from: 'grid' } })">上报问题</el-button>
       <el-button v-if="session.may('editSources')" type="primary" @click="edit()">划定网格</el-button>
@@ -52,14 +52,14 @@ async function startPatrol(row: Row) {
         网格长 {{ plainText(row.keeper) }}
         <PhoneNumber :phone="row.phone" :show="async reason => (await call('POST', `/api/grids/${row.id}/contact`, { reason })).phone" />
       </p>
-      <p class="hint">巡查覆盖率：近 30 天中，有多少天距上次巡查不超过 {{ row.everyDays }} 天。</p>
+      <p class="hint">巡查覆盖率：近 30 天中，距上次巡查不超过 {{ row.everyDays }} 天的天数占比。</p>
       <GridWalks :id="row.id" />
     </template>
     <template #foot>
       <GridForm v-model:open="isEditOpen" :grid="chosenGrid" />
       <GridBorder v-if="chosenGrid" :key="chosenGrid.id" v-model:open="isBorderOpen" :grid="chosenGrid" />
       <RequestForm v-model:open="isEntryOpen" :path="`/api/grids/${chosenGrid?.id ?? ''}/patrols`" :title="`补登巡查${chosenGrid?.name ?? ''}`" verb="登记"
-        next="登记后可以上报发现的问题。" :initial="{ at: isoText() }" @done="round => openPatrol(round as { id: string })" />
+        next="登记后可上报发现的问题。" :initial="{ at: isoText() }" @done="round => openPatrol(round as { id: string })" />
     </template>
   </ListPage>
 </template>

@@ -63,7 +63,7 @@ async function openDialog(dialog: keyof typeof dialogs, node?: Node) {
       <el-button v-if="session.may('editSources')" type="primary" @click="openDialog('editing')">划定网格</el-button>
     </header>
     <LoadState :load="load">
-      <p v-if="!chosenGrid" class="card hint">暂无网格。由监管科室或者监控中心岗位先划定市级、县级网格，再划定各乡镇的；没有画边界的，用行政区划的边界。</p>
+      <p v-if="!chosenGrid" class="card hint">暂无网格。由监管科室或监控中心岗位先划定市级、县级网格，再划定乡镇网格；未绘制边界的网格使用行政区划边界。</p>
       <div v-else class="both">
         <nav class="card" aria-label="网格">
           <button v-for="{ node, depth } in lines" :key="node.id" class="plain-button" type="button" :aria-current="node.id === chosenGrid.id"

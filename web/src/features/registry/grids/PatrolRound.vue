@@ -44,7 +44,7 @@ const isEndOpen = ref(false)
         <h2 class="subheading">发现的问题</h2>
         <LoadState :load="found" :rows="2">
           <template #default="{ data: items }">
-            <p v-if="!items.length" class="hint">这次巡查尚未上报问题。</p>
+            <p v-if="!items.length" class="hint">本次巡查尚未上报问题。</p>
             <ul class="unmarked">
               <li v-for="clue in items" :key="clue.id">
                 <RouterLink :to="`/clues/${clue.id}`">{{ plainText(clue.content) }}</RouterLink> <StateTag v-bind="words.ClueState[clue.state]" />

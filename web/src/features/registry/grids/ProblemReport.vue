@@ -42,7 +42,7 @@ async function save() {
   showSuccess(`已上报，线索 ${clue.number}`)
 }
 const check = (now: ReturnType<typeof emptyForm>) => ({
-  content: now.content.trim() ? undefined : ['请写明看到的情况。'], element: now.element ? undefined : ['请选择环境要素。'],
+  content: now.content.trim() ? undefined : ['请填写现场情况。'], element: now.element ? undefined : ['请选择环境要素。'],
   place: now.place.trim() || now.enterpriseId ? undefined : ['请填写地点。'],
 })
 </script>
@@ -52,17 +52,17 @@ const check = (now: ReturnType<typeof emptyForm>) => ({
     <FormField v-slot="{ id }" field="fileIds" label="照片"><FileUpload :id="id" v-model="model.files" /></FormField>
     <FormField v-slot="{ id }" field="content" label="情况" required>
       <el-input :id="id" v-model="model.content" type="textarea" :rows="3" :maxlength="maxLengthOf('/api/clues', 'content')"
-        placeholder="看到什么，例如：砂石露天堆放，没有覆盖" />
+        placeholder="现场情况，例如：砂石露天堆放，未覆盖" />
     </FormField>
     <FormField field="element" label="环境要素" required>
       <el-radio-group v-model="model.element" aria-label="环境要素">
         <el-radio v-for="one in clueChoices.data.value?.elements ?? []" :key="one.code" :value="one.code">{{ one.name }}</el-radio>
       </el-radio-group>
     </FormField>
-    <FormField v-slot="{ id }" field="place" label="地点" :required="!model.enterpriseId" hint="已取手机定位的，可以补充路名和门牌。">
+    <FormField v-slot="{ id }" field="place" label="地点" :required="!model.enterpriseId" hint="已获取手机定位时，可补充路名和门牌。">
       <el-input :id="id" v-model="model.place" :maxlength="maxLengthOf('/api/clues', 'place')" />
     </FormField>
-    <FormField v-slot="{ id }" field="enterpriseId" label="涉及的企业" hint="不清楚的不填。">
+    <FormField v-slot="{ id }" field="enterpriseId" label="涉及的企业" hint="如不清楚，可不填。">
       <FirmPicker :id="id" :model-value="model.enterpriseId" @update:model-value="firm => { model.enterpriseId = firm ?? '' }" />
     </FormField>
   </ActionDialog>

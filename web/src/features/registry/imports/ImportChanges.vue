@@ -13,9 +13,9 @@ const counts = computed(() => props.batch.counts)
 const parts = computed(() => (Object.keys(outcomes) as Row['outcome'][]).map(key => ({ key, word: outcomes[key], rows: counts.value[key] })))
 const rowsToWrite = computed(() => props.batch.whole && props.batch.bad ? 0 : counts.value.added + counts.value.changed)
 const footerHint = computed(() => {
-  if (props.batch.whole) return props.batch.bad ? '这种表格只能整份导入：请定好写法，退回的行在原文件里改好后再上传整份' : '导入后是草案，经另一人核对原文才生效'
+  if (props.batch.whole) return props.batch.bad ? '该类表格只能整份导入：请确认各种写法，并在原文件中改正退回的行后重新上传' : '导入后为草案，经另一人核对原文后生效'
   return [
-    counts.value.waiting && `没定的 ${counts.value.waiting} 行先留着`,
+    counts.value.waiting && `未确认的 ${counts.value.waiting} 行暂时保留`,
     rowsToWrite.value && (props.batch.canBeUndone ? '导入后可整批撤销' : '导入后不能整批撤销，请先核对'),
   ].filter(Boolean).join('；')
 })
@@ -24,7 +24,7 @@ const footerHint = computed(() => {
 <template>
   <section class="card changes" aria-label="导入变更预览">
     <div v-if="batch.total && !batch.verdicts" class="sums">
-      <header><h3>导入变更预览</h3><span class="hint">{{ batch.taken ? '还剩' : '共' }} {{ batch.total }} 行</span></header>
+      <header><h3>导入变更预览</h3><span class="hint">{{ batch.taken ? '剩余' : '共' }} {{ batch.total }} 行</span></header>
       <div class="bar" aria-hidden="true">
         <i v-for="part in parts.filter(one => one.rows)" :key="part.key" :class="part.key" :style="{ flexGrow: part.rows }" />
       </div>
@@ -36,19 +36,19 @@ const footerHint = computed(() => {
     </div>
     <div class="then">
       <p v-for="effect in batch.effects" :key="effect.text"><b class="fault">{{ effect.rows }} 行{{ effect.text }}</b></p>
-      <p v-if="counts.changed"><b>{{ counts.changed }} 行会更改已登记的内容</b>，原值列在下表</p>
+      <p v-if="counts.changed"><b>{{ counts.changed }} 行将更改已登记的内容</b>，原值列在下表</p>
       <p v-if="counts.refused && !batch.whole" class="hint">
         退回的 {{ counts.refused }} 行不影响其他行，<button type="button" class="as-link" @click="emit('download')">下载后改正 ›</button>
       </p>
-      <p v-if="counts.known && batch.verdicts" class="hint">{{ counts.known }} 行已有或者没有数值，跳过</p>
+      <p v-if="counts.known && batch.verdicts" class="hint">{{ counts.known }} 行已存在或无数值，跳过</p>
       <slot />
       <el-checkbox v-if="batch.verdicts && rowsToWrite" v-model="judge" :disabled="busy">导入后判定；近两天的超标下发督办单</el-checkbox>
       <JudgingProgress v-if="batch.verdicts && batch.taken" :id="batch.id" :key="batch.taken" />
       <footer>
-        <span class="hint">{{ batch.total ? footerHint : '全部导入，没有剩余的行' }}</span>
+        <span class="hint">{{ batch.total ? footerHint : '全部导入，无剩余行' }}</span>
         <UndoImport v-if="batch.taken && batch.canBeUndone" :id="batch.id" :kind="batch.kind" @done="emit('undone')" />
         <el-button v-if="rowsToWrite" type="primary" :loading="busy" @click="emit('take', willJudge)">
-          导入{{ willJudge ? '并判定' : '' }}{{ counts.waiting ? '已定的' : '' }} {{ rowsToWrite }} 行
+          导入{{ willJudge ? '并判定' : '' }}{{ counts.waiting ? '已确认' : '' }} {{ rowsToWrite }} 行
         </el-button>
       </footer>
     </div>

@@ -11,7 +11,7 @@ import VerdictSums from './VerdictSums.vue'
 const props = defineProps<{ batch: Batch, busy: boolean }>()
 const emit = defineEmits<{ settle: [answers: Answer[], remember: boolean | null], take: [judge: boolean], download: [], undone: [] }>()
 const counts = computed(() => props.batch.counts)
-const names = { toCheck: '要核对的', differing: '与原表不同', ...outcomes, all: '全部' }
+const names = { toCheck: '待核对', differing: '与原表不同', ...outcomes, all: '全部' }
 const count = (key: Tab) => key === 'all' ? props.batch.total : counts.value[key]
 
 const chosenTab = ref<Tab>()
@@ -40,17 +40,17 @@ const totalRows = computed(() => chosenDoubt.value?.rows ?? count(tab.value))
 
 const headline = computed(() => {
   const { openWords, waiting, refused, added, changed, toCheck, differing } = counts.value
-  const storedNote = props.batch.verdicts ? '' : differing ? '，空格补上的值见“与原表不同”' : '，都照原表存'
+  const storedNote = props.batch.verdicts ? '' : differing ? '，空单元格的补充值见“与原表不同”' : '，均按原表保存'
   const verdictCounts = props.batch.verdicts?.counts
   const exceededText = [verdictCounts?.exceeded && `${verdictCounts.exceeded} 个小时值`, verdictCounts?.daysExceeded
     && `${verdictCounts.daysExceeded} 个日均值`].filter(Boolean).join('、')
   const refusedText = refused ? `，退回 ${refused} 行` : ''
-  if (exceededText) return { look: 'bad', lead: `${exceededText}超标`, rest: `，读出 ${props.batch.total} 行${openWords ? `，${openWords} 个问题要您定` : refusedText}` }
-  if (openWords) return { look: 'open', lead: `还有 ${openWords} 种写法要您定`, rest: `，关系到 ${waiting} 行` }
-  if (props.batch.whole && refused) return { look: 'bad', lead: `有 ${refused} 行要改正`, rest: '，改好后整份导入' }
-  if (added + changed) return { look: '', lead: `可以导入 ${added + changed} 行`, rest: refusedText || (toCheck ? `，其中 ${toCheck} 行请先核对` : storedNote) }
+  if (exceededText) return { look: 'bad', lead: `${exceededText}超标`, rest: `，读出 ${props.batch.total} 行${openWords ? `，${openWords} 个问题待确认` : refusedText}` }
+  if (openWords) return { look: 'open', lead: `还有 ${openWords} 种写法待确认`, rest: `，关系到 ${waiting} 行` }
+  if (props.batch.whole && refused) return { look: 'bad', lead: `有 ${refused} 行需改正`, rest: '，改正后整份导入' }
+  if (added + changed) return { look: '', lead: `可导入 ${added + changed} 行`, rest: refusedText || (toCheck ? `，其中 ${toCheck} 行请先核对` : storedNote) }
   if (props.batch.taken) return { look: 'good', lead: `已导入 ${props.batch.taken} 行`, rest: refusedText }
-  return refused ? { look: 'bad', lead: '没有可以导入的行', rest: refusedText } : { look: '', lead: '表里的内容都已经登记', rest: '，不需要导入' }
+  return refused ? { look: 'bad', lead: '暂无可导入的行', rest: refusedText } : { look: '', lead: '表中的内容均已登记', rest: '，无需导入' }
 })
 const step = computed(() => props.batch.taken && !props.batch.good && !counts.value.waiting ? 4 : 2)
 </script>
@@ -89,10 +89,10 @@ const step = computed(() => props.batch.taken && !props.batch.good && !counts.va
         <button v-for="key in tabs" :key="key" type="button" :aria-pressed="!chosenDoubt && key === tab" :disabled="!count(key)" @click="openTab(key)">
           {{ names[key] }} {{ count(key) }}
         </button>
-        <button v-if="chosenDoubt" type="button" aria-pressed="true">写着“{{ plainText(chosenDoubt.typed) }}”的 {{ chosenDoubt.rows }}</button>
-        <span class="hint"><i />粗体是将要存入的值，小字是原表的写法</span>
+        <button v-if="chosenDoubt" type="button" aria-pressed="true">内容为“{{ plainText(chosenDoubt.typed) }}”的 {{ chosenDoubt.rows }}</button>
+        <span class="hint"><i />粗体为将存入的值，小字为原表内容</span>
       </div>
-      <p v-if="rows.length < totalRows" class="hint cut">共 {{ totalRows }} 行，这里列出 {{ rows.length }} 行：每种情况都先列出一些；上面的数字和所作的选定包括全部的行。</p>
+      <p v-if="rows.length < totalRows" class="hint cut">共 {{ totalRows }} 行，此处列出 {{ rows.length }} 行：每种情况仅列出部分示例；上方数字和所作选择适用于全部行。</p>
       <ImportRows :key="doubtKey ?? tab" :columns="batch.columns" :rows="rows" :choosing="doubtKey" :busy="busy" @settle="emit('settle', [$event], null)" />
     </div>
   </section>

@@ -17,30 +17,31 @@ const deferrable = computed(() => props.batch.doubts.filter(doubt => doubt.waiti
 const leaveRestBlank = () => emit('settle', deferrable.value.map(doubt => answerTo(doubt, leaveOpen)), null)
 // How many values would exceed a limit if an unknown flag were taken as valid.
 const countOver = (doubt: Doubt) => doubt.waiting ? props.batch.verdicts?.overIfValid[doubt.typed] : undefined
-const describePlace = ({ column }: Doubt) => props.batch.columns[column] ?? (column === WARNING_COLUMN ? '是否导入' : '没有读的列')
+const describePlace = ({ column }: Doubt) => props.batch.columns[column] ?? (column === WARNING_COLUMN ? '是否导入' : '未读取的列')
 const stateText = (doubt: Doubt) => doubt.waiting ? '待您确认' : doubt.remembered ? '已记住' : doubt.chosen ? '已定' : '逐行确认'
 </script>
 
 <template>
   <section :class="['card', 'doubts', { narrow: batch.verdicts }]" aria-label="待确认的写法">
-    <header><h3>待确认的写法</h3><span class="hint">定一次，写法相同的行都照此存</span></header>
+    <header><h3>待确认的写法</h3><span class="hint">确认一次，写法相同的行均按此保存</span></header>
     <ul>
       <li v-for="doubt in batch.doubts" :key="keyOf(doubt)" :class="{ open: doubt.waiting, long: isLong(doubt) }">
         <b class="state in-order small-text">{{ stateText(doubt) }}</b>
         <div>
-          <b class="word">{{ doubt.typed ? `“${plainText(doubt.typed)}”` : '空着的格' }}</b>
+          <b class="word">{{ doubt.typed ? `“${plainText(doubt.typed)}”` : '空单元格' }}</b>
           <p class="hint">
             {{ describePlace(doubt) }} · <button type="button" class="as-link" @click="emit('rows', doubt)">{{ doubt.rows }} 行</button>
           </p>
         </div>
         <p class="why muted small-text">
-          {{ plainText(doubt.why) }}<b v-if="countOver(doubt) !== undefined">{{ countOver(doubt) ? `按正常算，其中 ${countOver(doubt)} 个值超标。` : '按正常算也没有小时值超标。' }}</b>
+          {{ plainText(doubt.why) }}<b v-if="countOver(doubt) !== undefined">{{ countOver(doubt) ? `按正常数据计，其中 ${countOver(doubt)} 个值超标。`
+            : '按正常数据计，无小时值超标。' }}</b>
         </p>
         <el-select v-if="doubt.options.length > MOST_BUTTONS" :model-value="doubt.chosen ?? undefined" filterable placeholder="请选择" :disabled="busy"
-          :aria-label="`“${plainText(doubt.typed)}”是什么`" @change="(option: string) => choose(doubt, option)">
+          :aria-label="`“${plainText(doubt.typed)}”的含义`" @change="(option: string) => choose(doubt, option)">
           <el-option v-for="option in doubt.options" :key="option" :value="option" :label="plainText(option)" />
         </el-select>
-        <div v-else class="options" role="group" :aria-label="`“${plainText(doubt.typed)}”是什么`">
+        <div v-else class="options" role="group" :aria-label="`“${plainText(doubt.typed)}”的含义`">
           <button v-for="option in doubt.options" :key="option" type="button" :aria-pressed="option === doubt.chosen" :aria-disabled="busy"
             @click="busy || choose(doubt, option)">{{ plainText(option) }}</button>
           <button v-if="doubt.rows > 1 && doubt.column >= 0" type="button" @click="emit('rows', doubt)">逐行选</button>
@@ -49,10 +50,10 @@ const stateText = (doubt: Doubt) => doubt.waiting ? '待您确认' : doubt.remem
     </ul>
     <footer>
       <el-checkbox v-model="remember" :disabled="busy" @change="emit('settle', [], remember)">
-        记住这些写法，本单位下次导入{{ batch.kindName }}时先替我选好
+        记住这些写法，本单位下次导入{{ batch.kindName }}时自动选择
       </el-checkbox>
-      <el-button v-if="deferrable.length > 1" size="small" :disabled="busy" @click="leaveRestBlank">没定的 {{ deferrable.length }} 种都先空着</el-button>
-      <span v-if="unlistedCount > 0" class="hint">还有 {{ unlistedCount }} 种，定完这些再列出</span>
+      <el-button v-if="deferrable.length > 1" size="small" :disabled="busy" @click="leaveRestBlank">未确认的 {{ deferrable.length }} 种暂时留空</el-button>
+      <span v-if="unlistedCount > 0" class="hint">还有 {{ unlistedCount }} 种，确认以上内容后列出</span>
     </footer>
   </section>
 </template>

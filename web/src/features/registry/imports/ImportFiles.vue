@@ -83,22 +83,22 @@ const answerCount = computed(() => Object.values(answers.value).filter(Boolean).
     <h2>{{ isUploading ? '正在上传' : isImporting ? '正在导入' : '正在读取和检查' }}</h2>
     <el-progress :percentage="Math.floor(isUploading ? sentCount / files.length * 100 : view ? 100 - view.filesLeft / view.files * 100 : 0)"
       :stroke-width="10" />
-    <p v-if="isUploading" class="hint">已上传 {{ sentCount }} 个，共 {{ files.length }} 个文件。请不要关闭此页。</p>
-    <p v-else-if="view" class="hint">共 {{ view.files }} 个文件，还剩 {{ view.filesLeft }} 个；已写入 {{ numberText(view.taken, 0) }} 行。可以离开此页，之后在导入页接着办。</p>
+    <p v-if="isUploading" class="hint">已上传 {{ sentCount }} 个，共 {{ files.length }} 个文件。请勿关闭此页。</p>
+    <p v-else-if="view" class="hint">共 {{ view.files }} 个文件，剩余 {{ view.filesLeft }} 个；已写入 {{ numberText(view.taken, 0) }} 行。可离开此页，之后在导入页继续办理。</p>
   </section>
   <section v-else class="files" aria-label="一批文件">
     <header>
       <h2>
-        {{ view.files }} 个文件，{{ sum.good || !view.taken ? `可以导入 ${numberText(sum.good, 0)} 行` : `已导入 ${numberText(view.taken, 0)} 行` }}<template
+        {{ view.files }} 个文件，{{ sum.good || !view.taken ? `可导入 ${numberText(sum.good, 0)} 行` : `已导入 ${numberText(view.taken, 0)} 行` }}<template
           v-if="countOver(sum)">：<span class="over fault">{{ countOver(sum) }} 项超标</span></template><template
-          v-if="view.filesWaiting">，<span class="open caution">{{ view.filesWaiting }} 个文件要您看</span></template>
+          v-if="view.filesWaiting">，<span class="open caution">{{ view.filesWaiting }} 个文件待核对</span></template>
       </h2>
       <p class="hint">
         {{ plainText(view.name) }} · {{ view.taken ? `已写入 ${view.taken} 行` : '尚未写入' }} ·
-        <button type="button" class="as-link" @click="emit('leave')">换别的文件</button>
+        <button type="button" class="as-link" @click="emit('leave')">更换其他文件</button>
       </p>
       <p v-if="unsentNames.length" class="over fault"
-        role="alert">没有传上去：{{ unsentNames.slice(0, 10).map(plainText).join('、') }}，共 {{ unsentNames.length }} 个。请另作一批再传。</p>
+        role="alert">上传失败：{{ unsentNames.slice(0, 10).map(plainText).join('、') }}，共 {{ unsentNames.length }} 个。请另行上传。</p>
     </header>
     <div class="beside">
       <div class="card list">
@@ -109,40 +109,40 @@ const answerCount = computed(() => Object.values(answers.value).filter(Boolean).
               <td>{{ plainText(name) }}</td>
               <td>{{ one.good || '' }}</td><td>{{ one.known || '' }}</td><td>{{ one.waiting || '' }}</td><td>{{ one.refused || '' }}</td>
               <td class="over fault">{{ countOver(one) || '' }}</td>
-              <td>{{ plainText(one.problem ?? (one.waiting ? '等右边的问题' : one.remarks[0] ?? '')) }}</td>
+              <td>{{ plainText(one.problem ?? (one.waiting ? '待确认右侧问题' : one.remarks[0] ?? '')) }}</td>
               <td>
-                <button v-if="kept" type="button" class="as-link" @click="openFile(number)">看原表</button>
+                <button v-if="kept" type="button" class="as-link" @click="openFile(number)">查看原表</button>
                 <button v-if="waits" type="button" class="as-link" @click="leaveOut(number)">其余不导入</button>
               </td>
             </tr>
           </tbody>
         </table>
-        <p v-if="view.shown.length < view.files" class="hint">这里列出要您看的和有超标的前 {{ view.shown.length }} 个；数字包括全部文件。</p>
+        <p v-if="view.shown.length < view.files" class="hint">此处列出待核对及有超标数据的前 {{ view.shown.length }} 个文件；统计数字包含全部文件。</p>
       </div>
       <aside>
         <section v-if="sum.doubts.length" class="card asks" aria-label="待确认的写法">
-          <h3>{{ sum.doubts.length }} 个问题 <span class="hint">写法答一次，以后照此办；是否导入只对这些文件</span></h3>
+          <h3>{{ sum.doubts.length }} 个问题 <span class="hint">写法确认一次后长期沿用；是否导入仅针对本批文件</span></h3>
           <div class="scroll">
             <label v-for="(doubt, at) in sum.doubts" :key="at">
-              <b>{{ doubt.typed ? `“${plainText(doubt.typed)}”` : '' }}{{ doubt.title || '这一列' }}，{{ doubt.rows }} 行</b>
+              <b>{{ doubt.typed ? `“${plainText(doubt.typed)}”` : '' }}{{ doubt.title || '该列' }}，{{ doubt.rows }} 行</b>
               <span class="hint">{{ plainText(doubt.why) }}</span>
-              <el-select v-model="answers[at]" size="small" clearable placeholder="请选择" :aria-label="`“${plainText(doubt.typed)}”是什么`">
+              <el-select v-model="answers[at]" size="small" clearable placeholder="请选择" :aria-label="`“${plainText(doubt.typed)}”的含义`">
                 <el-option v-for="option in doubt.options" :key="option" :value="option" :label="plainText(option)" />
               </el-select>
             </label>
           </div>
-          <el-button :disabled="!answerCount" @click="check">{{ answerCount ? `按这 ${answerCount} 个回答重新检查` : '请先选定答案' }}</el-button>
+          <el-button :disabled="!answerCount" @click="check">{{ answerCount ? `按以上 ${answerCount} 项选择重新检查` : '请先选定答案' }}</el-button>
         </section>
         <VerdictSums :counts="sum.verdicts" :remarks="sum.remarks" />
         <section class="card take" aria-label="导入">
           <template v-if="sum.good || view.filesLeft">
             <el-checkbox v-model="judge">导入后判定</el-checkbox>
             <el-button type="primary" @click="importFiles">
-              {{ view.filesLeft ? `接着导入剩下的 ${view.filesLeft} 个文件` : `导入${judge ? '并判定' : ''} ${numberText(sum.good, 0)} 行` }}
+              {{ view.filesLeft ? `继续导入剩余的 ${view.filesLeft} 个文件` : `导入${judge ? '并判定' : ''} ${numberText(sum.good, 0)} 行` }}
             </el-button>
-            <span class="hint">没定的行先留着；导入后可整批撤销</span>
+            <span class="hint">未确认的行暂时保留；导入后可整批撤销</span>
           </template>
-          <el-button v-if="view.filesWaiting || sum.remarks.length" @click="check">档案补好了，重新检查</el-button>
+          <el-button v-if="view.filesWaiting || sum.remarks.length" @click="check">已补全档案，重新检查</el-button>
           <template v-if="view.taken">
             <JudgingProgress :id="view.id" :key="view.taken" />
             <UndoImport :id="view.id" :kind="kind" @done="emit('leave')" />

@@ -18,6 +18,6 @@ describe('what a file lacks', () => {
   })
 
   it('is asked where the address names none of the choices', () => {
-    expect(shown({ 报表: '别的' }).text()).toContain('还缺必填列：报表')
+    expect(shown({ 报表: '别的' }).text()).toContain('缺少必填列：报表')
   })
 })

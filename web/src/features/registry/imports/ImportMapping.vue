@@ -67,9 +67,9 @@ function choose(at: number, column: string) {
   <section class="mapping outlined" aria-label="列对应">
     <div class="head">
       <h2>原表和读法</h2>
-      <span class="hint">白底是原表，蓝底是读法；读错了，点蓝底改。{{ view.remembered ? '按上次核对过的表式读。' : '' }}</span>
+      <span class="hint">白底为原表，蓝底为读取方式；如有误，请点击蓝底修改。{{ view.remembered ? '按上次核对过的表式读取。' : '' }}</span>
       <span class="grow" />
-      <span v-if="missingTitles.length" class="bad stressed fault">还缺必填列：{{ missingTitles.join('、') }}</span>
+      <span v-if="missingTitles.length" class="bad stressed fault">缺少必填列：{{ missingTitles.join('、') }}</span>
       <template v-if="!notes">
         <el-button type="primary" :disabled="missingTitles.length + likelyMatches.length > 0" :loading="busy" @click="confirm">按此读取并检查</el-button>
         <el-button @click="emit('cancel')">取消</el-button>
@@ -77,17 +77,17 @@ function choose(at: number, column: string) {
     </div>
     <ul v-if="likelyMatches.length" class="likely" aria-label="名称相近的列">
       <li v-for="one in likelyMatches" :key="one.at">
-        {{ one.letters }} 列“{{ plainText(one.title) }}”与“{{ one.likely }}”名称相近，是同一项吗？
-        <el-button size="small" @click="choose(one.at, one.likely!)">是</el-button><el-button size="small" @click="choose(one.at, '')">不是，不读</el-button>
+        {{ one.letters }} 列“{{ plainText(one.title) }}”与“{{ one.likely }}”名称相近，是否为同一项？
+        <el-button size="small" @click="choose(one.at, one.likely!)">是</el-button><el-button size="small" @click="choose(one.at, '')">不是，不读取</el-button>
       </li>
     </ul>
-    <div class="given" role="group" aria-label="各行都一样的内容">
+    <div class="given" role="group" aria-label="各行相同的内容">
       <label v-if="view.sheets.length > 1"><span>工作表</span>
         <el-select :model-value="view.sheet.name" size="small" aria-label="工作表" @change="(sheet: string) => emit('look', { sheet })">
           <el-option v-for="one in view.sheets" :key="one" :value="one" :label="plainText(one) + (view.unread.includes(one) ? '（未读取）' : '')" />
         </el-select>
       </label>
-      <label v-if="!notes || showsMore" class="short"><span>表头到第几行</span>
+      <label v-if="!notes || showsMore" class="short"><span>表头结束行</span>
         <el-select :model-value="view.head" size="small" aria-label="表头所在行" @change="(head: number) => emit('look', { head, sheet: view.sheet.name })">
           <el-option v-for="one in view.firstRows" :key="one.number" :value="one.number" :label="`${one.number} 行`">
             <span class="option">{{ one.number }} 行：{{ plainText(one.text) }}</span>
@@ -98,15 +98,15 @@ function choose(at: number, column: string) {
         <span>{{ one.title }}<i v-if="one.required && !one.asked" aria-hidden="true">*</i></span>
         <el-select-v2 v-if="one.choices.length || one.offers.length" v-model="given[one.title]" size="small" clearable filterable :aria-label="one.title"
           :allow-create="!one.choices.length" :options="[...one.choices, ...one.offers].map(choice => ({ value: choice, label: choice }))"
-          :placeholder="one.required ? '必填' : '各行一样的可以统一填'" @change="recheck" />
+          :placeholder="one.required ? '必填' : '各行相同时可统一填写'" @change="recheck" />
         <el-input v-else v-model="given[one.title]" size="small" :aria-label="one.title" :placeholder="one.hint" clearable @change="recheck" />
       </label>
       <label v-for="one in unitHeadings" :key="one.at"><span>{{ one.letters }} 列“{{ plainText(one.title) }}”的单位</span>
-        <el-select v-model="units[one.at]" size="small" clearable placeholder="单位不同的请选择" :aria-label="`${one.letters}列${one.title}的单位`" @change="recheck">
-          <el-option v-for="unit in unitsOf(one)" :key="unit" :value="unit" :label="`文件里是 ${unit}`" />
+        <el-select v-model="units[one.at]" size="small" clearable placeholder="单位不同时请选择" :aria-label="`${one.letters}列${one.title}的单位`" @change="recheck">
+          <el-option v-for="unit in unitsOf(one)" :key="unit" :value="unit" :label="`文件中为 ${unit}`" />
         </el-select>
       </label>
-      <el-checkbox v-if="!notes || showsMore" v-model="remember" size="small">记住这种表式，表头相同的下次直接读</el-checkbox>
+      <el-checkbox v-if="!notes || showsMore" v-model="remember" size="small">记住该表式，下次表头相同时直接读取</el-checkbox>
       <button v-if="!showsMore && (notes || askedColumns.length < absentColumns.length)" type="button" class="as-link" @click="showsMore = true">更多读法</button>
     </div>
     <SheetGrid :view="view" :chosen="chosen" :notes="notes" :busy="busy" @choose="choose" />

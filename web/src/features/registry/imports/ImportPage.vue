@@ -48,17 +48,17 @@ watch(() => route.query.kind, (asked) => {
   clearBatch()
 })
 const hints: Record<string, string> = {
-  enterprises: '本单位现有的名单可以直接上传，行业可以写平常的叫法。',
-  outlets: '先企业，再排放口，再设备和限值。',
-  series: '监控平台导出的小时值、日值表可以直接上传，不必改成模板。',
-  results: '监测站的结果表可以直接上传：每个项目一行或一列、几次采样并排都能读。',
-  limits: '排污许可证的限值表可以直接上传，小时、日均和承诺的限值分别保存。',
-  listings: '重点单位名录和正面清单都在这里导入；正面清单由执法机构负责人导入。',
-  'old-decisions': '请先导入企业名单；已经办结的才在这里导入。',
-  'open-cases': '已经立案、尚未结案的案件；请先导入企业和人员名单。',
-  people: '一次最多 200 人；导入后打印口令条，口令只显示这一次。',
-  receipts: '平台给的回执可以直接上传，再选定是哪张报表。被退回的行回到承办人的待办。',
-  ledgers: '每个排放口每天一行；已经填报的日期要更正时写明理由。',
+  enterprises: '本单位现有的名单可直接上传，行业可填写常用名称。',
+  outlets: '请依次导入企业、排放口、设备和限值。',
+  series: '监控平台导出的小时值、日值表可直接上传，无需改为模板。',
+  results: '监测站的结果表可直接上传：每个项目一行或一列、多次采样并排均可识别。',
+  limits: '排污许可证的限值表可直接上传，小时、日均和承诺的限值分别保存。',
+  listings: '重点单位名录和正面清单均在此导入；正面清单由执法机构负责人导入。',
+  'old-decisions': '请先导入企业名单；此处仅导入已办结的事项。',
+  'open-cases': '已立案、尚未结案的案件；请先导入企业和人员名单。',
+  people: '一次最多 200 人；导入后打印密码条，密码仅显示一次。',
+  receipts: '平台返回的回执可直接上传，再选定对应的报表。被退回的行返回承办人的待办。',
+  ledgers: '每个排放口每天一行；更正已填报日期的数据时须填写理由。',
 }
 const batch = shallowRef<Batch>()
 const problem = shallowRef<Problem>()
@@ -215,7 +215,7 @@ useLive('imports', () => void refreshProgress())
     <PageTitle v-if="!brought" :class="{ 'only-read': batch ?? multiBatch }" />
     <ol v-if="!brought" v-show="!isBatchOpen" :class="['steps', { card: batch }]">
       <li v-if="!alone">
-        <b>选种类，下载模板</b>
+        <b>选择种类，下载模板</b>
         <el-radio-group aria-label="导入内容" v-model="kind" :disabled="busy" @change="clearBatch">
           <el-radio-button v-for="one in kinds.filter(one => !one.group || one.group === only)" :key="one.key" :value="one.key">{{ one.name }}</el-radio-button>
         </el-radio-group>
@@ -229,7 +229,7 @@ useLive('imports', () => void refreshProgress())
         <span class="hint">模板带下拉选项，另有一页填写说明。{{ hints[kind] }}</span>
       </li>
       <li>
-        <b>{{ measurements ? '上传平台导出的表' : '填好后上传' }}</b>
+        <b>{{ measurements ? '上传平台导出的表' : '填写后上传' }}</b>
         <input v-if="kind" ref="input" type="file" multiple accept=".xlsx,.xls,.xlsb,.docx,.csv,.txt,.htm,.html,.xml,.geojson,.json,.kml,.ovkml,.kmz,.gpx,.zip"
           class="only-read" tabindex="-1" aria-hidden="true" @change="onFilesPicked">
         <el-button type="primary" :disabled="!kind" :loading="busy && !batch && !columns" @click="input?.click()">选择文件</el-button>
@@ -237,15 +237,15 @@ useLive('imports', () => void refreshProgress())
           <input ref="folderInput" type="file" webkitdirectory class="only-read" tabindex="-1" aria-hidden="true" @change="onFilesPicked">
           <el-button @click="folderInput?.click()">选择文件夹</el-button>
           <el-button v-if="alone" @click="perform(() => download(`/api/imports/${kind}/template`))">下载模板</el-button>
-          <span class="hint">可以选多个文件或者压缩包，每个文件最多 5 万行。排放口不必有数采仪。先看到判定结果，再决定是否写入。</span>
+          <span class="hint">可选多个文件或压缩包，每个文件最多 5 万行。排放口无需配有数采仪。可先查看判定结果，再决定是否写入。</span>
         </template>
-        <span v-else-if="kind" class="hint">Excel、WPS 表格或者纯文本表格，一次最多 5 万行；表头相同的几个文件可以一起选。列名与模板不同也可以。上传只作检查，不写入。</span>
-        <span v-else-if="alone" class="hint">还没有排放口。请先<RouterLink to="/sources/import?kind=outlets">导入排放口</RouterLink>和它的限值。</span>
+        <span v-else-if="kind" class="hint">Excel、WPS 表格或纯文本表格，一次最多 5 万行；表头相同的多个文件可一并选择。列名可与模板不同。上传后仅作检查，不写入数据。</span>
+        <span v-else-if="alone" class="hint">暂无排放口。请先<RouterLink to="/sources/import?kind=outlets">导入排放口</RouterLink>及其限值。</span>
       </li>
     </ol>
     <p v-if="unfinished && !brought && !batch && !columns && !multiBatch" class="hint">
-      {{ shortText(unfinished.at) }} 上传的“{{ plainText(unfinished.fileName) }}”还有 {{ unfinished.rows }} 行没有导入。
-      <button type="button" class="as-link" @click="resume(unfinished.id)">接着核对</button>
+      {{ shortText(unfinished.at) }} 上传的“{{ plainText(unfinished.fileName) }}”还有 {{ unfinished.rows }} 行未导入。
+      <button type="button" class="as-link" @click="resume(unfinished.id)">继续核对</button>
     </p>
     <p v-if="problem" class="box-refused fault" role="alert">
       <b>{{ problem.title }}</b><template v-if="problem.detail">；{{ problem.detail }}</template> <CodeLink :code="problem.code" />
@@ -257,11 +257,11 @@ useLive('imports', () => void refreshProgress())
     <section v-if="batch?.working" aria-label="导入进度" class="card">
       <h2>{{ plainText(batch.fileName) }}</h2>
       <el-progress :percentage="Math.min(100, Math.round(batch.taken / Math.max(1, batch.total) * 100))" :stroke-width="10" />
-      <p class="hint">正在导入：已写入 {{ batch.taken }} 行，共 {{ batch.total }} 行。{{ busy ? '请不要关闭此页。' : '可以离开此页，导入会继续。' }}</p>
+      <p class="hint">正在导入：已写入 {{ batch.taken }} 行，共 {{ batch.total }} 行。{{ busy ? '请勿关闭此页。' : '可离开此页，导入将继续。' }}</p>
     </section>
     <ImportCheck v-else-if="batch" :batch="batch" :busy="busy" @settle="settle" @take="importBatch" @download="downloadRefused" @undone="clearBatch">
       <template v-if="!brought && isBatchOpen" #file>
-        · <button type="button" class="as-link" :disabled="busy" @click="clearBatch">{{ multiBatch ? '回到这一批' : '换一个文件' }}</button>
+        · <button type="button" class="as-link" :disabled="busy" @click="clearBatch">{{ multiBatch ? '返回该批次' : '更换文件' }}</button>
       </template>
       <template v-if="notes && columns" #sheet>
         <ImportMapping :view="columns" :busy="busy" :known="route.query" :before="reading" :notes="notes" @confirm="check" @look="readHeadings" />

@@ -25,7 +25,7 @@ it('shows what will be stored above what the file says, also in a column that th
   const waiting: Row = { ...plain, outcome: 'waiting', cells: ['铬', '6月9日', ''], stored, doubts: [doubt], faults: [{ column: 0, message: '请选定。' }] }
   const shown = mount(ImportRows, { props: { columns: ['项目', '限值', '结论'], rows: [waiting] } })
   expect(shown.findAll('td.cell').map(cell => [cell.get('b').text(), cell.get('small').text()]))
-    .toEqual([['待您确认', '原表：铬'], ['6～9', '原表：6月9日'], ['超标', '原表：空着']])
+    .toEqual([['待您确认', '原表：铬'], ['6～9', '原表：6月9日'], ['超标', '原表：空']])
   expect(shown.findAll('td.reasons p').map(line => line.text())).toEqual(['项目：两种都有。', '限值：被当成了日期。'])
 })
 

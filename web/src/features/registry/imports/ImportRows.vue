@@ -29,12 +29,12 @@ function cellOf(row: Row, at: number) {
   // A surveyed border has more corners than a page can lay out.
   const typed = plainText(row.cells[at]?.slice(0, 4000) ?? '')
   const [stored, change] = [row.stored.find(one => one.column === at), row.changes?.find(one => one.column === at)]
-  const asTyped = `原表：${typed || '空着'}`
+  const asTyped = `原表：${typed || '空'}`
   const doubt = row.doubts.find(one => one.column === at && keyOf(one) === props.choosing)
   if (row.outcome === 'waiting' && isOpen(row, at)) return { look: 'open', value: '待您确认', below: [asTyped], doubt }
-  if (row.outcome !== 'known' && row.faults.some(one => one.column === at)) return { look: 'wrong', value: typed || '空着', below: [], doubt }
+  if (row.outcome !== 'known' && row.faults.some(one => one.column === at)) return { look: 'wrong', value: typed || '空', below: [], doubt }
   if (!stored && !change) return { look: '', value: typed || '—', below: [], doubt }
-  const below = [...stored ? [asTyped] : [], ...change ? [`系统里原是 ${plainText(change.from) || '空的'}`] : []]
+  const below = [...stored ? [asTyped] : [], ...change ? [`系统原值 ${plainText(change.from) || '空的'}`] : []]
   return { look: change ? 'changed' : 'stored', value: plainText(stored?.value ?? change!.to) || '不填', below, doubt }
 }
 
@@ -70,7 +70,7 @@ const pageRows = computed(() => props.rows.slice((page.value - 1) * size, page.v
 
 <template>
   <CommonRemarks :remarks="sharedRemarks.list.map(one => ({ ...one, column: columns[one.column] ?? '' }))" />
-  <div class="frame" tabindex="0" role="group" aria-label="各行将怎样存入">
+  <div class="frame" tabindex="0" role="group" aria-label="导入结果预览">
     <table>
       <thead>
         <tr>

@@ -35,12 +35,12 @@ const selected = ref<string>()
 <template>
   <p v-if="load.problem.value" class="hint">地图未能加载：{{ load.problem.value.title }}</p>
   <RegionMap v-else-if="load.data.value && shapes.length" v-model:selected="selected" :region="load.data.value.region" :areas="areas" :lines="lines"
-    :points="points" :base="baseMaps.data.value?.[0]" fit-drawn label="将要存入的位置" class="shapes">
+    :points="points" :base="baseMaps.data.value?.[0]" fit-drawn label="待存入的位置" class="shapes">
     <p class="legend map-legend">
-      <b>将要存入的位置</b>
-      <span v-if="shapes.length > badCount"><i :style="{ background: toneColours.accent }" />可以导入 {{ numberText(shapes.length - badCount) }} 行</span>
-      <span v-if="badCount"><i :style="{ background: toneColours.bad }" />还不能导入 {{ numberText(badCount) }} 行</span>
-      <span v-if="load.data.value.lacking">另有 {{ numberText(load.data.value.lacking) }} 行没有可画的位置</span>
+      <b>待存入的位置</b>
+      <span v-if="shapes.length > badCount"><i :style="{ background: toneColours.accent }" />可导入 {{ numberText(shapes.length - badCount) }} 行</span>
+      <span v-if="badCount"><i :style="{ background: toneColours.bad }" />暂不能导入 {{ numberText(badCount) }} 行</span>
+      <span v-if="load.data.value.lacking">另有 {{ numberText(load.data.value.lacking) }} 行无可显示的位置</span>
       <span v-if="load.data.value.looked >= 5000">只画出前 {{ numberText(load.data.value.looked) }} 行</span>
     </p>
   </RegionMap>

@@ -16,13 +16,13 @@ useLive('imports', () => { if (!props.known || judging.value?.daysLeft) void loa
 
 <template>
   <span v-if="judging?.path" class="judging">
-    <el-button v-if="!judging.asked" size="small" @click="requestJudging">判定这次导入</el-button>
+    <el-button v-if="!judging.asked" size="small" @click="requestJudging">判定本次导入</el-button>
     <template v-else-if="judging.daysLeft">
       正在判定 <el-progress :percentage="Math.floor(100 - judging.daysLeft / judging.days * 100)" :stroke-width="8" />
     </template>
     <template v-else>
       <RouterLink :to="judging.path">已判定，查看超标和预警 ›</RouterLink>
-      <el-button link size="small" title="改过因子或者限值以后用" @click="requestJudging">重新判定</el-button>
+      <el-button link size="small" title="修改因子或限值后使用" @click="requestJudging">重新判定</el-button>
     </template>
   </span>
 </template>

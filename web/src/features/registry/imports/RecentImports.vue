@@ -30,11 +30,11 @@ function onUndone() {
   <section aria-label="导入记录">
     <header class="in-row-wide">
       <h2>导入记录</h2>
-      <el-checkbox v-model="showsAll">包括更早的和同事导入的</el-checkbox>
-      <el-input v-if="showsAll" v-model="searchText" class="words" size="small" clearable placeholder="文件名或者种类" aria-label="查找导入记录" />
+      <el-checkbox v-model="showsAll">包含更早及同事导入的记录</el-checkbox>
+      <el-input v-if="showsAll" v-model="searchText" class="words" size="small" clearable placeholder="文件名或种类" aria-label="查找导入记录" />
     </header>
     <p v-if="showsAll && searchLoad.problem.value" class="hint" role="alert">{{ searchLoad.problem.value.title }}</p>
-    <p v-else-if="!rows.length && !searchLoad.loading.value" class="hint">{{ showsAll ? '没有找到导入记录。' : '您尚未导入过。' }}</p>
+    <p v-else-if="!rows.length && !searchLoad.loading.value" class="hint">{{ showsAll ? '未找到导入记录。' : '您暂无导入记录。' }}</p>
     <ul class="past unmarked gap-above">
       <li v-for="one in rows" :key="one.id">
         <span>{{ shortText(one.takenAt) }}</span> <b>{{ one.kindName }}</b>
@@ -42,7 +42,7 @@ function onUndone() {
         <span v-if="one.undoneAt" class="hint">{{ plainText(one.undoneBy ?? '') }}已于 {{ shortText(one.undoneAt) }} 撤销</span>
         <span v-else-if="one.undoUnfinished" class="caution">撤销未完成，其余的行仍在使用</span>
         <span v-else-if="one.importUnfinished" class="caution">导入未完成，已导入的行正在使用</span>
-        <span v-else-if="!one.canBeUndone" class="hint">没有可以撤销的内容</span>
+        <span v-else-if="!one.canBeUndone" class="hint">暂无可撤销的内容</span>
         <JudgingProgress v-if="one.judging" :id="one.id" :known="one.judging" />
         <UndoImport v-if="one.canBeUndone" :id="one.id" :kind="one.kind" :again="Boolean(one.undoneAt)" @done="onUndone" />
       </li>

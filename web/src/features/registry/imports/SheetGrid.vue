@@ -17,7 +17,7 @@ const width = computed(() => Math.max(...props.view.sheet.rows.map(row => row.ce
 const usedTitles = computed(() => new Set(Object.values(props.chosen)))
 const places = computed(() => Array.from({ length: width.value }, (_, at) => {
   const [heading, title] = [props.view.headings.find(one => one.at === at), props.chosen[at]]
-  const word = heading?.givesUnit ? '各行的单位' : title === '' ? '不读' : heading?.likely ? `是${heading.likely}吗？` : heading ? '未读' : ''
+  const word = heading?.givesUnit ? '各行的单位' : title === '' ? '不读' : heading?.likely ? `是否为${heading.likely}？` : heading ? '未读' : ''
   const unsure = title === undefined ? Boolean(heading && !heading.givesUnit) : heading?.how === 'similar' && title === heading.column
   return { at, heading, title, unsure, ...title ? partOf(title, props.view) : { factor: word, part: '' } }
 }))
@@ -69,7 +69,7 @@ const choose = (at: number, event: Event) => emit('choose', at, (event.target as
                 <select :value="one.title ?? '?'" :disabled="busy" :aria-label="`${lettersOf(one.at)}列${one.heading.title}对应`" @change="choose(one.at, $event)">
                   <option value="?" disabled>请选择</option>
                   <option v-if="one.heading.likely && !usedTitles.has(one.heading.likely)" :value="one.heading.likely">是{{ one.heading.likely }}</option>
-                  <option value="">不读，它不影响各行的意思</option>
+                  <option value="">不读取，不影响各行含义</option>
                   <optgroup v-for="(some, at) in optionGroups" :key="at" :label="at ? '其他' : '读作'">
                     <option v-for="column in some" :key="column.title" :value="column.title"
                       :disabled="!column.repeats && usedTitles.has(column.title) && one.title !== column.title">
@@ -80,7 +80,7 @@ const choose = (at: number, event: Event) => emit('choose', at, (event.target as
               </template>
             </th>
           </template>
-          <th v-if="level === 1" rowspan="2" scope="col" class="note">这一行读作</th>
+          <th v-if="level === 1" rowspan="2" scope="col" class="note">该行识别为</th>
         </tr>
         <tr class="letters"><td /><td v-for="one in places" :key="one.at">{{ lettersOf(one.at) }}</td><td class="note" /></tr>
       </thead>
@@ -100,13 +100,13 @@ const choose = (at: number, event: Event) => emit('choose', at, (event.target as
             <td :colspan="width" class="fold">
               <button type="button" class="as-link" @click="openedFolds.add(line.from)">展开第 {{ line.from }} 至 {{ line.to }} 行</button>
             </td>
-            <td class="note">{{ line.count }} 行{{ notes ? '，都没有问题' : '' }}</td>
+            <td class="note">{{ line.count }} 行{{ notes ? '，均无问题' : '' }}</td>
           </tr>
         </template>
       </tbody>
     </table>
   </div>
-  <p v-if="view.sheet.omitted" class="hint omitted">表很长，中间的 {{ view.sheet.omitted }} 行没有列出；它们照样读取和检查。</p>
+  <p v-if="view.sheet.omitted" class="hint omitted">表格较长，中间的 {{ view.sheet.omitted }} 行未列出；这些行仍会读取和检查。</p>
 </template>
 
 <style scoped>

@@ -54,9 +54,9 @@ function onUndone() {
 </script>
 
 <template>
-  <el-button size="small" @click="openDialog">{{ again ? '查看未撤销的行' : '撤销这次导入' }}</el-button>
-  <RequestForm v-model:open="isDialogOpen" :path="`/api/imports/batches/${id}/undo`" title="撤销这次导入" wide :send="undo"
-    :own="[ownField('reason', '撤销理由', 'long')]" :next="kind === 'people' ? '删除的账号，口令条随之作废。' : '撤销后可以重新导入；已经用掉的编号不再使用。'" @done="onUndone">
+  <el-button size="small" @click="openDialog">{{ again ? '查看未撤销的行' : '撤销本次导入' }}</el-button>
+  <RequestForm v-model:open="isDialogOpen" :path="`/api/imports/batches/${id}/undo`" title="撤销本次导入" wide :send="undo"
+    :own="[ownField('reason', '撤销理由', 'long')]" :next="kind === 'people' ? '账号删除后，密码条随之作废。' : '撤销后可重新导入；已使用的编号不再使用。'" @done="onUndone">
     <template #above>
       <p v-if="result?.left" role="status">
         正在撤销：已处理 {{ result.removedRows.count + result.restoredRows.count + result.keptRows.count }} 行，还有 {{ result.left }} 行。

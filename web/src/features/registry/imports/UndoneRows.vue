@@ -7,16 +7,16 @@ import { plainText, shortText } from '@/ui/format'
 const props = defineProps<{ undone: Schemas['UndoImportUndone'], ofPeople: boolean, done?: boolean }>()
 const unit = computed(() => (props.ofPeople ? '人' : '行'))
 const fates = computed(() => [
-  { word: '保留', about: '导入以后有人办理、改动或者用到，不撤销', rows: props.undone.keptRows, stays: true },
-  { word: props.done ? '已删除' : '将删除', about: '这次导入新增的', rows: props.undone.removedRows, stays: false },
-  { word: props.done ? '已恢复' : '将恢复', about: '这次导入更改的，回到导入前的样子', rows: props.undone.restoredRows, stays: false },
+  { word: '保留', about: '导入后已被办理、修改或引用，不予撤销', rows: props.undone.keptRows, stays: true },
+  { word: props.done ? '已删除' : '将删除', about: '本次导入新增的记录', rows: props.undone.removedRows, stays: false },
+  { word: props.done ? '已恢复' : '将恢复', about: '本次导入更改的记录，恢复至导入前状态', rows: props.undone.restoredRows, stays: false },
 ].filter(fate => fate.rows.count > 0))
 const rowLimit = ref(200)
 </script>
 
 <template>
   <div class="fates">
-    <p v-if="!fates.length && !undone.left">这次导入没有可以撤销的内容：没有改动任何记录，或者已经撤销。</p>
+    <p v-if="!fates.length && !undone.left">本次导入无可撤销的内容：未改动任何记录，或已撤销。</p>
     <details v-for="fate in fates" :key="fate.word" :open="fate.stays || fate.rows.count <= 5">
       <summary><b :class="{ caution: fate.stays }">{{ fate.word }} {{ fate.rows.count }} {{ unit }}</b> <span class="hint">{{ fate.about }}</span></summary>
       <ul>
@@ -29,11 +29,11 @@ const rowLimit = ref(200)
           </div>
         </li>
         <li v-if="fate.rows.named.length > rowLimit"><button type="button" class="as-link" @click="rowLimit += 500">列出更多</button></li>
-        <li v-else-if="fate.rows.count > fate.rows.named.length" class="hint">另有 {{ fate.rows.count - fate.rows.named.length }} {{ unit }}没有列出。</li>
+        <li v-else-if="fate.rows.count > fate.rows.named.length" class="hint">另有 {{ fate.rows.count - fate.rows.named.length }} {{ unit }}未列出。</li>
       </ul>
     </details>
-    <p v-if="undone.left" class="hint">这份清单较长，以上是它末尾的部分。前面的 {{ undone.left }} 行在撤销时逐行核对，保留的会在结果中列出。</p>
-    <p v-if="done" class="hint">保留的行请在各自的页面上更正；保留的原因消除后，可以在“导入记录”里再撤销一次。</p>
+    <p v-if="undone.left" class="hint">该清单较长，以上为末尾部分。前面的 {{ undone.left }} 行在撤销时逐行核对，保留的行将在结果中列出。</p>
+    <p v-if="done" class="hint">保留的行请在各自的页面上更正；保留的原因消除后，可在“导入记录”中再次撤销。</p>
   </div>
 </template>
 

@@ -30,8 +30,8 @@ const percentOf = (value: number) => `${Math.max(0, value) / axisMax.value * 100
         </p>
       </div>
     </template>
-    <p v-if="counts.days" :class="{ over: counts.daysExceeded }">{{ counts.days }} 个日均值，{{ counts.daysExceeded ? `${counts.daysExceeded} 个超标` : '都达标' }}</p>
-    <p v-else-if="!hourCount" class="hint">没有可以判定的数值。</p>
+    <p v-if="counts.days" :class="{ over: counts.daysExceeded }">{{ counts.days }} 个日均值，{{ counts.daysExceeded ? `${counts.daysExceeded} 个超标` : '均达标' }}</p>
+    <p v-else-if="!hourCount" class="hint">暂无可判定的数值。</p>
     <figure v-if="chart">
       <figcaption>{{ plainText(chart.title) }}</figcaption>
       <div class="plot" role="img" :aria-label="`${plainText(chart.title)}的各小时值`">

@@ -18,29 +18,29 @@ async function saveFolder(watched: boolean, judges: boolean) {
 
 <template>
   <template v-if="folder.data.value">
-    <section v-if="folder.data.value.open.length" class="waiting" aria-label="没有导完的批次">
-      <h2>没有导完的批次</h2>
+    <section v-if="folder.data.value.open.length" class="waiting" aria-label="未导入完的批次">
+      <h2>未导入完的批次</h2>
       <p v-for="one in folder.data.value.open" :key="one.id">
         {{ shortText(one.at) }} {{ plainText(one.name) }}：还有 {{ one.files }} 个文件。
-        <button type="button" class="as-link" @click="emit('open', one.id)">接着核对</button>
+        <button type="button" class="as-link" @click="emit('open', one.id)">继续核对</button>
       </p>
     </section>
     <section aria-label="自动导入">
       <h2>每天自动导入</h2>
       <p>
-        <el-checkbox :model-value="Boolean(folder.data.value.by)" @change="saveFolder(Boolean($event), folder.data.value.judges)">自动导入服务器文件夹里的文件</el-checkbox>
+        <el-checkbox :model-value="Boolean(folder.data.value.by)" @change="saveFolder(Boolean($event), folder.data.value.judges)">自动导入服务器文件夹中的文件</el-checkbox>
         <el-checkbox v-if="folder.data.value.by" :model-value="folder.data.value.judges" @change="saveFolder(true, Boolean($event))">导入后判定</el-checkbox>
       </p>
       <p class="hint">
         放进 <code>{{ folder.data.value.path }}</code> 的表格和压缩包，几分钟内{{ folder.data.value.by ? `以${plainText(folder.data.value.by)}的名义` : '' }}导入，原表存档后从文件夹移走。
-        读不准的行不导入，在待办里等您回答。请系统管理员把这个文件夹共享给放文件的电脑。
+        无法准确识别的行暂不导入，列入待办供您确认。请系统管理员将该文件夹共享给存放文件的电脑。
       </p>
       <p v-if="folder.data.value.fault" class="fault" role="alert">{{ plainText(folder.data.value.fault) }}</p>
     </section>
   </template>
-  <section v-if="suspects.data.value?.length" class="waiting" aria-label="以前可能存错的数据">
-    <h2>以前的版本可能存错的数据</h2>
-    <p class="hint">这些数据没有改动，也不参与判定。请对照原表；有错的，在导入记录里撤销那次导入，再重新导入原表。</p>
+  <section v-if="suspects.data.value?.length" class="waiting" aria-label="可能存储有误的历史数据">
+    <h2>旧版本可能存储有误的数据</h2>
+    <p class="hint">这些数据未作改动，也不参与判定。请对照原表；如有误，请在导入记录中撤销该次导入，再重新导入原表。</p>
     <p v-for="one in suspects.data.value" :key="one.subject + one.why">
       <RouterLink :to="one.path">{{ plainText(one.subject) }}，{{ one.span }}，{{ one.rows }} 行</RouterLink>：{{ plainText(one.why) }}
     </p>

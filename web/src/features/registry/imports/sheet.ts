@@ -39,7 +39,7 @@ export function notesOf(batch: Batch, view: SheetView) {
     const leftOut = row.faults.find(one => one.column === WARNING_COLUMN)
     if (row.outcome === 'known') notes.set(row.number, { text: (leftOut ?? row.notes[0])?.message ?? '已有，跳过', look: 'compliant', cells: {} })
     else if (fault && verdictNote?.look !== 'waiting') {
-      notes.set(row.number, row.outcome === 'waiting' ? { text: '等您回答问题', look: 'waiting', cells } : { text: fault.message, look: 'refused', cells })
+      notes.set(row.number, row.outcome === 'waiting' ? { text: '待您确认', look: 'waiting', cells } : { text: fault.message, look: 'refused', cells })
     } else if (row.outcome === 'changed') notes.set(row.number, { text: `更正已导入的数据；${verdictNote?.text ?? ''}`, look: verdictNote?.look ?? 'compliant', cells })
     else if (!verdictNote) notes.set(row.number, { text: '存入，不判定', look: 'compliant', cells })
   }

@@ -23,6 +23,6 @@ function fitFields(filled: FormValues): FieldOverrides {
 </script>
 
 <template>
-  <RequestForm v-model:open="open" path="/api/listings" title="提出列入名单" verb="提出" next="由执法负责人审核；提出的人不能审核。"
+  <RequestForm v-model:open="open" path="/api/listings" title="提出列入名单" verb="提出" next="由执法负责人审核；提出人不得审核。"
     :initial="{ enterpriseId: source?.id, list: 'positive' }" :overrides="fitFields" />
 </template>

@@ -18,7 +18,7 @@ useLive('listings', () => { if (session.may('readCases')) void positive.reload()
 
 <template>
   <ListPage name="listings" path="/api/listings" search-for="企业、名单、理由" :row-path="row => `/listings/${row.id}`"
-    :empty="{ title: '名单中暂无企业', detail: '正面清单和特殊监管名单由执法负责人导入。重点排污单位名录由监管科室或者监控中心岗位导入，没有的请安全管理员给经办人加上。' }">
+    :empty="{ title: '名单中暂无企业', detail: '正面清单和特殊监管名单由执法负责人导入。重点排污单位名录由监管科室或监控中心岗位导入，如无该岗位，请安全管理员为经办人添加。' }">
     <template #actions="{ reload }">
       <el-button v-if="session.may('editSources')" @click="router.push('/sources/import?kind=listings')">导入年度名录</el-button>
       <template v-if="session.may('dispatchTasks') || session.may('editSources')">
@@ -30,7 +30,7 @@ useLive('listings', () => { if (session.may('readCases')) void positive.reload()
     </template>
     <template v-if="positive.data.value" #above>
       <p class="figures inset">
-        正面清单 <b>{{ positive.data.value.firms }}</b> 家；今年对它们非现场检查 <b>{{ positive.data.value.offSite }}</b> 次，答疑和帮扶 <b>{{ positive.data.value.services }}</b> 次
+        正面清单 <b>{{ positive.data.value.firms }}</b> 家；今年对其非现场检查 <b>{{ positive.data.value.offSite }}</b> 次，答疑和帮扶 <b>{{ positive.data.value.services }}</b> 次
       </p>
     </template>
   </ListPage>

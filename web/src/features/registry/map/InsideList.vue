@@ -41,10 +41,10 @@ const exportList = (format: string) => perform(() => downloadList('/api/sources/
           </template>
         </el-dropdown>
       </div>
-      <p v-if="spots.length" class="hint">方向和距离从中心算起。</p>
+      <p v-if="spots.length" class="hint">方向和距离自中心点起算。</p>
       <SpotList v-if="spots.length" v-model:selected="selected" :spots="spots" />
-      <p v-if="data.total > spots.length" class="hint">只列出最近的 {{ spots.length }} 家，导出为全部。</p>
-      <p v-if="data.total === 0" class="hint">范围内没有符合条件、登记了坐标的污染源。可扩大范围或减少条件。</p>
+      <p v-if="data.total > spots.length" class="hint">仅列出最近的 {{ spots.length }} 家，导出文件包含全部企业。</p>
+      <p v-if="data.total === 0" class="hint">范围内无符合条件且已登记坐标的污染源。可扩大范围或减少条件。</p>
     </template>
   </LoadState>
 </template>

@@ -119,10 +119,10 @@ function selectPlace(lon: number, lat: number) { [clickedPlace.value, view.sourc
                 river: 'km' in reach && view.river !== '' }" />
           </template>
           <template v-else>
-            <p class="hint">{{ count }} 家<template v-if="count > points.length">，其中 {{ count - points.length }} 家没有坐标，只在列表里</template>。边界仅作示意。</p>
+            <p class="hint">{{ count }} 家<template v-if="count > points.length">，其中 {{ count - points.length }} 家无坐标，仅在列表中显示</template>。边界仅作示意。</p>
             <SpotList v-model:selected="view.source" :spots="shownSources" />
-            <p v-if="count > shownSources.length" class="hint">只列出前 {{ shownSources.length }} 家，可输入名称缩小范围。</p>
-            <p v-if="count === 0" class="hint">没有符合条件的企业。可减少条件或换一个地区。</p>
+            <p v-if="count > shownSources.length" class="hint">仅列出前 {{ shownSources.length }} 家，可输入名称缩小范围。</p>
+            <p v-if="count === 0" class="hint">暂无符合条件的企业，请减少条件或更换地区。</p>
           </template>
         </aside>
       </div>

@@ -30,9 +30,9 @@ function clear() { [waiting.value, within.value] = [undefined, ''] }
       <button type="button" :aria-pressed="activeTool === 'area'" @click="waiting = waiting === 'area' ? undefined : 'area'">画区域</button>
     </div>
     <p v-if="waiting === 'area'" class="hint">沿边界逐点点击，双击结束。</p>
-    <p v-else-if="waiting" class="hint">点击地图或者一家企业作为圆心。</p>
+    <p v-else-if="waiting" class="hint">点击地图或一家企业作为圆心。</p>
     <p v-else-if="within" class="hint">
-      <button v-if="ring" type="button" class="as-link" @click="waiting = ring.km">换圆心</button>
+      <button v-if="ring" type="button" class="as-link" @click="waiting = ring.km">更换圆心</button>
       <button type="button" class="as-link" @click="clear">清除范围</button>
     </p>
   </div>

@@ -6,7 +6,7 @@ const river = defineModel<string>('river', { required: true })
 
 <template>
   <label class="river">
-    <input type="checkbox" :checked="river !== ''" @change="river = river ? '' : 'upstream'"> 只看沿河上游 {{ km }} 公里内的废水排口
+    <input type="checkbox" :checked="river !== ''" @change="river = river ? '' : 'upstream'"> 仅看沿河上游 {{ km }} 公里内的废水排口
   </label>
   <p v-if="whyNone" class="hint">{{ whyNone }}</p>
 </template>

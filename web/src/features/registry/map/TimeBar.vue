@@ -37,7 +37,7 @@ onDeactivated(stop)
       :disabled-date="(date: Date) => dayOfCell(date) > today()" @update:model-value="(now: string) => { [day, hour] = [now, ''] }" />
     <input v-model.number="shownHour" type="range" min="0" :max="Math.max(0, hours - 1)" step="1" aria-label="小时" :aria-valuetext="`${shownHour}时`"
       @input="stop">
-    <output>{{ hours ? `监测点位 ${shownHour} 时` : '监测点位没有数据' }}</output>
+    <output>{{ hours ? `监测点位 ${shownHour} 时` : '监测点位无数据' }}</output>
   </div>
 </template>
 

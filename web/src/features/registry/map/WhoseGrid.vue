@@ -17,6 +17,6 @@ const load = useFollowingLoad(() => get('/api/grids/at', { place: props.place.jo
       <PhoneNumber :phone="grid.phone" :show="async reason => (await call('POST', `/api/grids/${grid.id}/contact`, { reason })).phone" />
       <template v-if="grid.workers">，网格员 {{ plainText(grid.workers) }}</template>
     </p>
-    <p v-if="load.data.value.length === 0">这里没有划定网格。</p>
+    <p v-if="load.data.value.length === 0">此处未划定网格。</p>
   </div>
 </template>

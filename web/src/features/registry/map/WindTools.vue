@@ -26,7 +26,7 @@ function applyWinds(hours: readonly { degrees: number }[]) {
 <template>
   <div class="wind" role="group" aria-label="上风向">
     <div class="line">
-      <el-select :model-value="directionsIn(wind)" multiple collapse-tags clearable placeholder="只看上风向：风从……来" aria-label="风向"
+      <el-select :model-value="directionsIn(wind)" multiple collapse-tags clearable placeholder="仅看上风向，选择风向" aria-label="风向"
         @update:model-value="(chosen: number[]) => { wind = chosen.join(',') }">
         <el-option v-for="(word, at) in compass" :key="word" :value="at * 45" :label="`${word}风`" />
       </el-select>
@@ -36,7 +36,7 @@ function applyWinds(hours: readonly { degrees: number }[]) {
       <label>从 <MomentPicker v-model="from" aria-label="开始时间" /></label>
       <label>到 <MomentPicker v-model="until" aria-label="结束时间" /></label>
       <el-button size="small" @click="loadStations">查询</el-button>
-      <p v-if="stations?.length === 0" class="hint">这段时间没有监测点上报风向，请按当时的风向手工选择。</p>
+      <p v-if="stations?.length === 0" class="hint">该时段无监测点上报风向，请按当时的风向手工选择。</p>
       <button v-for="station in stations" :key="station.monitorId" type="button" class="as-link" @click="applyWinds(station.hours)">
         {{ plainText(station.enterpriseName) }} {{ plainText(station.name) }}（{{ station.hours.length }} 小时）
       </button>

@@ -21,7 +21,7 @@ it('a source without a coordinate stands in the list and has no point', () => {
   expect(pointsOf(columns)).toEqual([
     { id: 'a', lon: 110.15, lat: 34.090001, label: '甲厂', tone: 'bad', word: '超标' }, { id: 'c', lon: 109.94, lat: 33.87, label: '丙厂', tone: 'good', word: '在线' },
   ])
-  expect(firstOf(columns, 2).map(one => [one.name, one.where])).toEqual([['甲厂', '洛南县'], ['乙厂', '商州区 · 没有坐标']])
+  expect(firstOf(columns, 2).map(one => [one.name, one.where])).toEqual([['甲厂', '洛南县'], ['乙厂', '商州区 · 无坐标']])
   expect(['b', 'c', 'x'].map(id => findSource(columns, id)?.place)).toEqual([undefined, [109.94, 33.87], undefined])
 })
 

@@ -39,7 +39,7 @@ function sourceOf(group: SourceGroup, number: number, divisionNames: readonly st
     number < group.longitudes.length ? [group.longitudes[number]! / 1e6, group.latitudes[number]! / 1e6] : undefined
   return {
     id: group.ids[number]!, name: group.names[number] ?? '', condition: group.condition, conditionTone: group.conditionTone, place,
-    where: `${divisionNames[group.divisions[number] ?? -1] ?? ''}${place ? '' : ' · 没有坐标'}`,
+    where: `${divisionNames[group.divisions[number] ?? -1] ?? ''}${place ? '' : ' · 无坐标'}`,
   }
 }
 

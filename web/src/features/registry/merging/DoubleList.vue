@@ -21,10 +21,10 @@ function openMerge(one: SourceRef, other: SourceRef) { [from.value, into.value, 
 <template>
   <article class="card">
     <h1>疑似重复的企业</h1>
-    <p class="hint">名称只差组织形式，位置相同、名称相近，或者排污许可证编号相同。请核对营业执照后再合并。</p>
+    <p class="hint">名称仅组织形式不同，位置相同、名称相近，或排污许可证编号相同。请核对营业执照后再合并。</p>
     <LoadState :load="load">
       <template #default="{ data }">
-        <p v-if="!data.length">没有疑似重复的企业。</p>
+        <p v-if="!data.length">暂无疑似重复的企业。</p>
         <section v-for="pair in data" :key="pair.sources.map(one => one.id).join()">
           <h2>{{ pair.why }}</h2>
           <p v-for="(one, at) in pair.sources" :key="one.id">

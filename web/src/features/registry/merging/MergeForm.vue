@@ -11,7 +11,7 @@ const overrides: FieldOverrides = {
 </script>
 
 <template>
-  <RequestForm v-model:open="open" :path="`/api/sources/${source.id}/merge`" :title="`把“${source.name}”并入另一家`" verb="合并"
+  <RequestForm v-model:open="open" :path="`/api/sources/${source.id}/merge`" :title="`将“${source.name}”并入其他企业`" verb="合并"
     :initial="{ intoId: into?.id }" :overrides="overrides" :order="['intoId', 'samePlant']"
-    next="排放口、设备、督办、线索和案件都转到留下的档案；这份档案关闭，过去的日期仍可查看。跨区县合并的，线索和案件仍由原单位办理，但原单位不能再打开档案，请先办结。合并后不能撤销。" />
+    next="排放口、设备、督办、线索和案件均转入保留的档案；该档案关闭，历史档案仍可查看。如跨区县合并，线索和案件仍由原单位办理，但原单位无法再打开档案，请先办结。合并后无法撤销。" />
 </template>

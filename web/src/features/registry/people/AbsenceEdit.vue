@@ -20,7 +20,7 @@ async function save() {
 
 <template>
   <FormPage v-model="model" name="" :save="save" :check="now => validateFields(fields, now)" verb="登记"
-    next="这些天派任务时不会列出此人。其间到期的事项列入负责人待办的“交接”。" @saved="emit('saved')" @cancel="emit('cancel')">
+    next="该期间派发任务时不列出此人。其间到期的事项列入负责人待办的“交接”。" @saved="emit('saved')" @cancel="emit('cancel')">
     <RequestFields v-model="model" :fields="fields" />
   </FormPage>
 </template>

@@ -40,7 +40,7 @@ const fields = fieldsIn({
   path: '/api/organisations',
   overrides: {
     kind: { ...unlessForPapers, kind: 'radio', choices: kindWord }, division: unlessForPapers, parentId: unlessForPapers,
-    creditCode: { hint: props.forPapers ? '可以后补。' : '' }, reviewBody: agencyOnly, court: agencyOnly, bank: agencyOnly,
+    creditCode: { hint: props.forPapers ? '可稍后补充。' : '' }, reviewBody: agencyOnly, court: agencyOnly, bank: agencyOnly,
     entrusted: { when: () => model.value.entrusted || !agencyOnly.when() }, entrustmentNumber: entrustedOnly, entrustedMatters: entrustedOnly,
     entrustedPower: entrustedOnly, entrustedFrom: entrustedOnly, entrustedUntil: entrustedOnly, qualified: entrustedOnly,
   },

@@ -21,7 +21,7 @@ function onSaved() {
 <template>
   <ListPage ref="list" name="organisations" path="/api/organisations" :states="states" search-for="名称、简称"
     :looks="{ kind: { text: row => kindWord[row.kind] } }"
-    :row-title="row => row.name" :empty="{ title: '暂无机构', detail: '由安全管理员登记局、分局、执法队伍和监测站；文书编号用它的字头。' }">
+    :row-title="row => row.name" :empty="{ title: '暂无机构', detail: '由安全管理员登记局、分局、执法队伍和监测站；文书编号使用该机构的代字。' }">
     <template #actions><el-button v-if="session.may('managePeople')" type="primary" @click="creating = true">新增机构</el-button></template>
     <template #drawer="{ row, reload, close }">
       <OrganisationEdit :organisation="row" :editable="session.may('managePeople')" @saved="reload(); close()" @cancel="close()" />

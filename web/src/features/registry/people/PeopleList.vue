@@ -29,11 +29,11 @@ function onCreated(id: string) {
       daysLeft: { text: row => (Number(row.daysLeft) < 0 ? '已过期' : row.daysLeft) },
     }"
     :row-path="row => `/people/${row.id}`"
-    :empty="{ title: '暂无人员', detail: '由安全管理员导入人员名单，或者逐个登记；证件有效的人员才能承办。' }">
+    :empty="{ title: '暂无人员', detail: '由安全管理员导入人员名单，或逐个登记；证件有效的人员方可承办。' }">
     <template #filters="{ filter }">
       <el-date-picker v-model="filter.on" value-format="YYYY-MM-DD" placeholder="某一天的名录" aria-label="某一天的名录" class="on"
         :disabled-date="(date: Date) => dayOfCell(date) > today()" />
-      <span v-if="filter.on" class="hint">这一天结束时的名录；点开的是现在的档案和历次变化</span>
+      <span v-if="filter.on" class="hint">当日结束时的名录；打开后显示当前档案和历次变化</span>
     </template>
     <template v-if="session.may('managePeople')" #actions>
       <el-button @click="router.push('/opening/people')">导入人员名单</el-button>

@@ -22,7 +22,7 @@ const fields = computed(() => fieldsIn({
   path: '/api/people',
   order: ['name', 'organisationId', 'jobTitle', 'phone', 'legalStanding', 'legalProof'],
   overrides: {
-    phone: { hint: existing ? `现为 ${existing.phone || '未登记'}；不改请留空。` : '' },
+    phone: { hint: existing ? `现为 ${existing.phone || '未登记'}；如不修改请留空。` : '' },
     legalProof: model.value.legalStanding && model.value.legalStanding !== 'unqualified' ? { required: true } : null,
     leftOn: existing ? {} : null,
   },

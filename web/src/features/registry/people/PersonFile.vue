@@ -75,7 +75,7 @@ async function removeAbsence(absenceId: string) {
         </template>
         <template #section-certificates>
           <p v-if="data.state === 'lapsed'" class="lapsed">岗位培训已超过规定年限，执法证失效，不能接受新任务。复训合格后自动恢复。</p>
-          <p v-if="data.certificates.length === 0" class="hint">没有登记执法证，不能承办任务和案件。</p>
+          <p v-if="data.certificates.length === 0" class="hint">未登记执法证，不能承办任务和案件。</p>
           <el-table v-else :data="[...data.certificates]" row-key="id" size="small">
             <TableColumn v-slot="{ row }" :of="data.certificates" label="证号" min-width="150"><span class="code">{{ row.number }}</span></TableColumn>
             <TableColumn v-slot="{ row }" :of="data.certificates" label="状态" width="116"><StateTag v-bind="certificateStates[row.state]!" /></TableColumn>
@@ -91,8 +91,8 @@ async function removeAbsence(absenceId: string) {
         </template>
         <template v-for="{ key, part } in besidePerson" #[`section-${key}`] :key="key"><component :is="part" :person="id" /></template>
         <template #section-absences>
-          <p v-if="!mayManage" class="hint">请假、生病或者外出的，请安全管理员在本页“登记不在岗”。</p>
-          <p v-if="data.absences.length === 0" class="hint">没有不在岗的登记。</p>
+          <p v-if="!mayManage" class="hint">如请假、生病或外出，请联系安全管理员在本页“登记不在岗”。</p>
+          <p v-if="data.absences.length === 0" class="hint">暂无不在岗记录。</p>
           <ul v-else>
             <li v-for="absence in data.absences" :key="absence.id">
               {{ dayText(absence.from) }} 至 {{ dayText(absence.until) }} {{ plainText(absence.reason) }}

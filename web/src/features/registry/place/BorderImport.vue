@@ -20,8 +20,8 @@ const props = defineProps<{ setting: Schemas['ShowHomeSetting'], from: 'file' | 
 const emit = defineEmits<{ saved: [], close: [] }>()
 const divisions = useDivisions()
 const datums = {
-  cgcs2000: '自然资源部门、天地图或者卫星定位（CGCS2000、WGS-84）',
-  gcj02: '高德、腾讯地图或者阿里云（GCJ-02）',
+  cgcs2000: '自然资源部门、天地图或卫星定位（CGCS2000、WGS-84）',
+  gcj02: '高德、腾讯地图或阿里云（GCJ-02）',
   bd09: '百度地图（BD-09）',
 }
 const maxFileBytes = 30 << 20
@@ -57,7 +57,7 @@ const count = computed(() => new Set(shapeDivisions.value.filter(Boolean)).size)
 function describeEffect(code?: string) {
   if (!code) return '不导入'
   if (shapeDivisions.value.filter(one => one === code).length > 1) return '与同一区域的其他图形合并'
-  return props.setting.parts?.find(one => one.code === code)?.bordered ? '替换原来的边界' : '新的边界'
+  return props.setting.parts?.find(one => one.code === code)?.bordered ? '替换原有边界' : '新的边界'
 }
 const unborderedParts = computed(() =>
   (props.setting.parts ?? []).filter(one => !one.bordered && !shapeDivisions.value.some(code => code.startsWith(one.code))))
@@ -84,19 +84,19 @@ async function save() {
   <section class="card import in-column-close">
     <h2>{{ from === 'file' ? '导入边界文件' : '从天地图载入边界' }}</h2>
     <template v-if="from === 'file'">
-      <p class="hint">可以是 GeoJSON、TopoJSON、KML、KMZ，或者压成 zip 的 Shapefile（带上 .dbf 和 .prj）。一般向本级自然资源部门要 2000 国家大地坐标系的。</p>
+      <p class="hint">支持 GeoJSON、TopoJSON、KML、KMZ，或压缩为 zip 的 Shapefile（须包含 .dbf 和 .prj）。一般向本级自然资源部门索取 2000 国家大地坐标系的文件。</p>
       <FileChoice id="border-file" accept=".geojson,.json,.topojson,.kml,.kmz,.zip" @chosen="previewFile" />
     </template>
-    <p v-if="tooLarge" class="fault" role="alert">文件超过 30 MB。请压成 zip，或者只导出本地区。</p>
-    <p v-else-if="preview.loading.value" role="status">{{ from === 'file' ? '正在读取文件…' : '正在向天地图逐个县区查询，请稍候…' }}</p>
+    <p v-if="tooLarge" class="fault" role="alert">文件超过 30 MB。请压缩为 zip，或只导出本地区。</p>
+    <p v-else-if="preview.loading.value" role="status">{{ from === 'file' ? '正在读取文件…' : '正在向天地图逐个区县查询，请稍候…' }}</p>
     <p v-else-if="preview.problem.value" class="fault" role="alert">
       {{ preview.problem.value.title }}
-      <button v-if="from === 'tianditu'" type="button" class="as-link" @click="preview.reload()">再试一次</button>
+      <button v-if="from === 'tianditu'" type="button" class="as-link" @click="preview.reload()">重试</button>
     </p>
 
     <template v-if="preview.data.value">
       <div v-if="preview.data.value.asksDatum || datum" class="datum">
-        <b>这份边界是从哪里得到的？</b><span class="hint">各家地图的坐标相差几百米，从文件里看不出来。不清楚的请问提供文件的人。</span>
+        <b>边界文件来源</b><span class="hint">不同地图的坐标相差几百米，且无法从文件中判断。如不清楚，请咨询文件提供方。</span>
         <el-radio-group v-model="datum" aria-label="坐标系" @change="preview.reload()" :options="optionsOf(datums)" />
       </div>
       <p v-else class="hint">坐标系：{{ preview.data.value.system }}。</p>
@@ -105,7 +105,7 @@ async function save() {
         <el-table :data="shapes" max-height="420" row-key="at">
           <TableColumn v-slot="{ row }" :of="shapes" label="图形" min-width="120">{{ plainText(row.name) }}</TableColumn>
           <TableColumn v-slot="{ row }" :of="shapes" label="对应的区域" min-width="190">
-            <DivisionSelect :model-value="shapeDivisions[row.at]" clearable placeholder="没有对上，请选择" :aria-label="`${row.name}对应的区域`" :persistent="false"
+            <DivisionSelect :model-value="shapeDivisions[row.at]" clearable placeholder="未匹配，请选择" :aria-label="`${row.name}对应的区域`" :persistent="false"
               @update:model-value="code => { shapeDivisions[row.at] = code ?? '' }" />
           </TableColumn>
           <TableColumn v-slot="{ row }" :of="shapes" label="保存后" min-width="190">
@@ -115,12 +115,12 @@ async function save() {
         </el-table>
         <RegionMap :region="setting.division ?? ''" :areas="areas" fit-drawn label="边界预览" class="map" />
       </div>
-      <p v-if="count && unborderedParts.length" class="hint">保存后仍没有边界：{{ unborderedParts.map(one => one.name).join('、') }}。</p>
+      <p v-if="count && unborderedParts.length" class="hint">保存后仍无边界：{{ unborderedParts.map(one => one.name).join('、') }}。</p>
     </template>
     <p class="acts">
       <el-button v-if="preview.data.value" type="primary" :disabled="!canSave" :loading="saving" @click="save">保存 {{ count }} 个区域的边界</el-button>
       <el-button @click="emit('close')">取消</el-button>
-      <span v-if="preview.data.value?.asksDatum" class="note caution">请先选择这份边界是从哪里得到的。</span>
+      <span v-if="preview.data.value?.asksDatum" class="note caution">请先选择边界文件来源。</span>
     </p>
     <ZoneForm v-if="zoneShape" open :home="setting.division ?? ''" :name="zoneShape.name" @saved="onZoneAdded" @update:open="zoneShape = undefined" />
   </section>

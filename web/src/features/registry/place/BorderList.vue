@@ -24,13 +24,13 @@ function openZoneForm(one?: Part) { [zone.value, isZoneFormOpen.value] = [one, t
 
 async function removeBorders(targets: Part[]) {
   const what = targets.length > 1 ? `导入的 ${targets.length} 个边界` : `${targets[0]!.name}的边界`
-  if (!await confirmAction(`删除${what}？已登记的污染源和投诉不受影响，以后可以再导入。`, '删除')) return
+  if (!await confirmAction(`删除${what}？已登记的污染源和投诉不受影响，此后可重新导入。`, '删除')) return
   await perform(() => call('POST', '/api/place/borders/remove', { divisions: targets.map(one => one.code) }), '已删除边界')
   emit('saved')
 }
 
 async function removeZone(one: Part) {
-  if (!await confirmAction(`删除${one.name}和它的边界？以后不能再选它，旧的记录仍显示它的名称。`, '删除')) return
+  if (!await confirmAction(`删除${one.name}及其边界？删除后无法再选择，历史记录仍显示其名称。`, '删除')) return
   await perform(() => call('DELETE', `/api/place/zones/${one.code}`), '已删除开发区')
   emit('saved')
 }
@@ -39,15 +39,15 @@ async function removeZone(one: Part) {
 <template>
   <section class="card">
     <header>
-      <h2 class="grow">{{ missingCount ? `${missingCount} 个区域暂无边界` : '边界都已载入' }}</h2>
+      <h2 class="grow">{{ missingCount ? `${missingCount} 个区域暂无边界` : '边界均已载入' }}</h2>
       <el-button :type="missingCount ? 'primary' : 'default'" @click="emit('load', 'file')">导入边界文件</el-button>
       <el-button @click="emit('load', 'tianditu')">从天地图载入</el-button>
       <el-button @click="openZoneForm()">添加开发区</el-button>
       <el-button v-if="importedParts.length > 1" @click="removeBorders(importedParts)">删除全部导入的边界</el-button>
     </header>
-    <p class="hint">边界用来画地图、按坐标得出所在县区，不作为管辖的法定依据。没有边界也能办案，地图按点位显示。再次导入就替换原来的边界。</p>
+    <p class="hint">边界用于绘制地图、按坐标确定所在区县，不作为管辖的法定依据。无边界时不影响办案，地图按点位显示。再次导入将替换原有边界。</p>
     <p v-if="setting.sourcesMisplaced" class="caution gap-above" role="status">
-      {{ setting.sourcesMisplaced }} 家污染源只登记到市，或者坐标在别的县区。边界无误的，请监控中心在开通向导里点“核对区划”。
+      {{ setting.sourcesMisplaced }} 家污染源仅登记到市，或坐标位于其他区县。如边界无误，请监控中心在开通向导中点击“核对区划”。
     </p>
     <div class="both">
       <el-table :data="parts" max-height="480" row-key="code">
@@ -57,7 +57,7 @@ async function removeZone(one: Part) {
         <TableColumn v-slot="{ row }" :of="parts" label="边界" min-width="190">
           <StateTag :word="row.bordered ? '已载入' : '没有'" :tone="row.bordered ? 'good' : 'near'" />
           <span v-if="row.origin && row.loadedAt" class="hint origin">{{ plainText(row.origin) }}，{{ dayText(row.loadedAt) }}</span>
-          <span v-else-if="row.bordered" class="hint origin">系统自带，或者由下级区域拼成</span>
+          <span v-else-if="row.bordered" class="hint origin">系统内置，或由下级区域合成</span>
         </TableColumn>
         <TableColumn v-slot="{ row }" :of="parts" label="操作" width="240">
           <el-button v-if="row.own && row.origin !== null" link type="primary" @click="removeBorders([row])">删除边界</el-button>

@@ -32,19 +32,19 @@ async function save() {
   <section class="card home">
     <template v-if="setting.division && !changing">
       <p class="line in-row-wide">
-        <b>{{ setting.name }}</b><span class="hint">{{ setting.division }}{{ setting.chosen ? '' : ' · 按已登记的生态环境局得出' }}</span>
+        <b>{{ setting.name }}</b><span class="hint">{{ setting.division }}{{ setting.chosen ? '' : ' · 按已登记的生态环境局确定' }}</span>
         <el-button link type="primary" @click="changing = true">更改</el-button>
       </p>
       <p v-if="setting.bureau" class="hint">登录页、页首和公开网站显示“{{ setting.bureau }}”。</p>
-      <p v-else class="hint">尚未登记本级的生态环境局；登记后，登录页、页首和公开网站显示它的名称。</p>
-      <p v-if="setting.sourcesOutside" class="outside caution">有 {{ setting.sourcesOutside }} 家污染源登记在这个区划之外。它们仍在列表里；如果是区划选错了，请点“更改”。</p>
+      <p v-else class="hint">尚未登记本级的生态环境局；登记后，登录页、页首和公开网站显示其名称。</p>
+      <p v-if="setting.sourcesOutside" class="outside caution">有 {{ setting.sourcesOutside }} 家污染源登记在该区划之外。这些污染源仍在列表中；如区划选择有误，请点击“更改”。</p>
     </template>
     <form v-else @submit.prevent="save">
       <label for="home-division"><b>本单位管辖的行政区划</b></label>
-      <p class="hint">省、市、县区都可以。选定后，各处只列出本地的县区。选错了可以再改，已录入的数据不受影响。</p>
+      <p class="hint">可选择省、市或区县。选定后，各页面仅列出本地的区县。如选择有误可更改，已录入的数据不受影响。</p>
       <p class="line in-row-wide">
         <el-select id="home-division" v-model="division" filterable remote :remote-method="search" default-first-option placeholder="输入名称，如：银川"
-          :no-data-text="offers.problem.value?.title ?? '没有这个名称的省、市、县区'" class="search" @change="setting.division || save()">
+          :no-data-text="offers.problem.value?.title ?? '未找到该名称的省、市、区县'" class="search" @change="setting.division || save()">
           <el-option v-for="one in offers.data.value" :key="one.code" :value="one.code" :label="one.name" />
         </el-select>
         <el-button v-if="setting.division" type="primary" native-type="submit" :disabled="!division" :loading="saving">保存</el-button>

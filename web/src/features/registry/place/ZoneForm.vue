@@ -21,6 +21,6 @@ const onDone = (answer: unknown) => emit('saved', (props.zone ?? answer as Schem
     :initial="{ name: divisions.nameOf(zone.code) ?? zone.name }" :extra-body="{ version: zone.zoneVersion ?? 0 }" @done="onDone" />
   <RequestForm v-else v-model:open="open" path="/api/place/zones" title="添加开发区" verb="添加" :initial="{ name }"
     :overrides="{ parent: cities.length ? { required: true, choices: choicesFrom(cities) } : null }" @done="onDone">
-    <template #above><p class="hint">行政区划里没有的开发区、新区、基地。添加后，登记污染源、设立机构和岗位时都能选它。</p></template>
+    <template #above><p class="hint">行政区划中没有的开发区、新区、基地。添加后，登记污染源、设立机构和岗位时均可选择。</p></template>
   </RequestForm>
 </template>

@@ -56,9 +56,9 @@ async function replayPackets(id: string) {
       <h2 class="gap-below">已登记 <span class="code">{{ mn }}</span></h2>
       <p v-if="enrolment"><router-link :to="`/logger-enrolments/${encodeURIComponent(enrolment)}`">下一步：回到入网申请，同意并下发 MN ›</router-link></p>
       <template v-else-if="replayResult">
-        <p>{{ replayResult.released ? `隔离区中它的 ${replayResult.released} 条报文已重放入库。` : '隔离区中没有它的报文可以入库。' }}</p>
+        <p>{{ replayResult.released ? `隔离区中该设备的 ${replayResult.released} 条报文已重放入库。` : '隔离区中无该设备可入库的报文。' }}</p>
         <p v-for="held in replayResult.stillHeld" :key="held.reason" class="fault">仍有 {{ held.packets }} 条留在隔离区：{{ held.text }}。{{ held.cure }}。</p>
-        <p v-if="replayResult.dropped" class="fault">登记之前另有 {{ replayResult.dropped }} 条超出保留数量，没有留下；缺少的小时、分钟数据由自动补数向数采仪要回。</p>
+        <p v-if="replayResult.dropped" class="fault">登记之前另有 {{ replayResult.dropped }} 条超出保留数量，未保留；缺少的小时、分钟数据由自动补数向数采仪调取。</p>
       </template>
       <p class="ways">
         <router-link :to="`/links/${registeredId}`">查看链路</router-link>
@@ -83,7 +83,7 @@ async function replayPackets(id: string) {
           @cancel="page.close">
           <template #outlet><button v-if="mayCreate" type="button" class="as-link" @click="openedForm = 'outlet'">新增排放口</button></template>
         </MonitorEdit>
-        <p v-else class="hint">选定企业后，填写设备和它代表的排放口。</p>
+        <p v-else class="hint">选定企业后，填写设备及其对应的排放口。</p>
       </template>
     </LoadState>
     <FormDrawer v-slot="{ close }" :model-value="openedForm !== undefined" :title="openedForm === 'outlet' ? '新增排放口' : '新增企业'" :width="760"

@@ -106,7 +106,7 @@ async function save() {
         <p v-for="fault in faultsOf(errors, `limits[${at}]`)" :key="fault" class="fault">{{ fault }}</p>
       </div>
       <el-button size="small" @click="addLimit">增加限值</el-button>
-      <p class="hint">标准或限值改动后，系统重新判定所涉日期的数据。换证或提标时，请给原来的一行填写截止日期，再增加一行。</p>
+      <p class="hint">标准或限值改动后，系统重新判定所涉日期的数据。换证或提标时，请为原记录填写截止日期，再增加一行。</p>
     </section>
   </FormPage>
 </template>

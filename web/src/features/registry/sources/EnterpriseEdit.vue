@@ -54,9 +54,9 @@ const declaredFields = computed(() => fieldsIn({
   path: '/api/sources',
   overrides: {
     name: isFirm.value ? {} : { label: '名称' }, contactName: isFirm.value ? { label: '环保联系人' } : {},
-    legalName: isFirm.value || model.value.legalName ? { hint: '上面的名称写的是厂区时填写；文书以它为当事人。' } : null,
+    legalName: isFirm.value || model.value.legalName ? { hint: '上方名称为厂区名称时填写；文书以该单位为当事人。' } : null,
     legalRepresentative: isFirm.value || model.value.legalRepresentative ? {} : null,
-    contactPhone: existing ? { hint: `现为 ${existing.contactPhone || '未登记'}；不改请留空。`, onChange: () => { model.value.contactPhone ||= null } } : {},
+    contactPhone: existing ? { hint: `现为 ${existing.contactPhone || '未登记'}；如不修改请留空。`, onChange: () => { model.value.contactPhone ||= null } } : {},
   },
 }))
 const pickFields = (...keys: string[]) => declaredFields.value.filter(field => keys.includes(field.key))
@@ -93,16 +93,16 @@ async function save() {
     <RequestFields v-model="model" :fields="pickFields('name', 'legalName')">
       <template #name="{ id }">
         <el-input :id="id" v-model="model.name" :maxlength="maxLengthOf('/api/sources', 'name')" @change="findSimilarFirms" />
-        <p v-if="similarFirms.length" class="alike" role="status">已经登记：<template v-for="(one, at) in similarFirms" :key="one.id">
+        <p v-if="similarFirms.length" class="alike" role="status">已登记：<template v-for="(one, at) in similarFirms" :key="one.id">
           <RouterLink :to="`/sources/${one.id}`">{{ plainText(one.name) }}</RouterLink>（{{ one.divisionName }}）{{ at + 1 < similarFirms.length ? '、' : '' }}
         </template>。同一家企业请勿重复登记。</p>
       </template>
     </RequestFields>
     <FormField v-if="isFirm || model.creditCode" v-slot="{ id }" field="creditCode" label="统一社会信用代码"
       :required="!model.noCreditCode && kind?.hasCreditCode !== false && !source?.creditCodeUnknown"
-      hint="18 位，按 GB 32100 校验。同一单位的几个厂区各建一份档案，代码相同。">
+      hint="18 位，按 GB 32100 校验。同一单位的多个厂区各建一份档案，代码相同。">
       <el-input :id="id" v-model="model.creditCode" :disabled="model.noCreditCode" maxlength="30" />
-      <el-checkbox v-if="kind?.hasCreditCode !== false" v-model="model.noCreditCode" @change="model.creditCode = ''">该单位没有统一社会信用代码</el-checkbox>
+      <el-checkbox v-if="kind?.hasCreditCode !== false" v-model="model.noCreditCode" @change="model.creditCode = ''">该单位无统一社会信用代码</el-checkbox>
     </FormField>
     <FormField v-if="showsPermit" v-slot="{ id }" field="permitNo" label="排污许可证编号" hint="22 位：18 位代码、3 位数字、1 位字母。">
       <el-input :id="id" v-model="model.permitNo" maxlength="30" />
@@ -115,7 +115,7 @@ async function save() {
       <el-tree-select :id="id" v-model="model.industry" :data="industries" filterable :render-after-expand="false" placeholder="请选择" />
     </FormField>
     <RequestFields v-model="model" :fields="pickFields('address', 'legalRepresentative', 'contactName', 'contactPhone')" />
-    <FormField field="longitude" label="坐标" hint="十进制度。GCJ-02、BD-09 会换算为 CGCS2000 保存。">
+    <FormField field="longitude" label="坐标" hint="十进制度。GCJ-02、BD-09 将换算为 CGCS2000 保存。">
       <div class="place">
         <el-input-number v-model="model.longitude" :precision="6" :controls="false" placeholder="经度" aria-label="经度" />
         <el-input-number v-model="model.latitude" :precision="6" :controls="false" placeholder="纬度" aria-label="纬度" />
@@ -128,7 +128,7 @@ async function save() {
         :options="optionsOf(['重点排污单位', '排污许可重点管理', '正面清单'])" />
     </FormField>
     <FormField v-if="isFirm || source" field="state" label="生产状态"
-      hint="停产、关闭自保存当天起生效：没有上传的数据不计入应传，断线不再督办；仍上传正常数据的日子除外。此前已经停产的时段，请企业补做停运标记。档案里在办的督办单和线索不会自动结束，请办结或者撤销。">
+      hint="停产、关闭自保存当天起生效：未上传的数据不计入应传，断线不再督办；仍上传正常数据的日期除外。此前已停产的时段，请企业补做停运标记。档案中在办的督办单和线索不会自动结束，请办结或撤销。">
       <el-radio-group aria-label="生产状态" v-model="model.state" :options="optionsOf(enterpriseStates)" />
     </FormField>
     <RequestFields v-model="model" :fields="pickFields('note')" />

@@ -31,7 +31,7 @@ function factorLines(outlet: Outlet): Line[] {
       执行 {{ standard.standardNo }} {{ standard.category }}（{{ unitsWord[standard.units ?? 'new'] }}，{{ days(standard.from, standard.until) }}）
       <StandardChange :standard-no="standard.standardNo" />
     </p>
-    <p v-if="outlet.standards.length === 0" class="hint">未登记执行标准，只按许可限值判定。</p>
+    <p v-if="outlet.standards.length === 0" class="hint">未登记执行标准，仅按许可限值判定。</p>
     <el-table v-if="outlet.factors.length" :data="factorLines(outlet)" row-key="code" size="small">
       <TableColumn v-slot="{ row }" :of="factorLines(outlet)" label="因子" min-width="150">{{ row.name }} <span class="code">{{ row.code }}</span></TableColumn>
       <TableColumn v-slot="{ row }" :of="factorLines(outlet)" label="单位" width="84">{{ unitText(row.unit) }}</TableColumn>
@@ -39,7 +39,7 @@ function factorLines(outlet: Outlet): Line[] {
         <p v-for="limit in row.limits" :key="limit.period + limit.source + limit.text" class="limit">
           {{ periodWord[limit.period] }} <b class="number">{{ limit.text }}</b> {{ unitText(limit.unit) }}
           <span class="hint">
-            {{ limit.source }}<template v-if="!limit.binding">（政策承诺，超过只预警）</template>
+            {{ limit.source }}<template v-if="!limit.binding">（政策承诺，超过时仅预警）</template>
             <template v-if="limit.trust && limit.trust !== 'text'">（{{ trustWord[limit.trust] ?? limit.trust }}）</template>
           </span>
         </p>

@@ -11,7 +11,7 @@ const session = useSession()
 const divisions = useDivisions()
 type Row = RowOf<'/api/sources/incomplete'>
 const recordedText = (row: Row) => [row.recorded?.address, row.recorded?.legalRepresentative].filter(Boolean).join('，') || '没有'
-const recordedColumn = { key: 'recorded', label: '检查笔录里的地址、法定代表人', minWidth: 220, text: recordedText }
+const recordedColumn = { key: 'recorded', label: '检查笔录中的地址、法定代表人', minWidth: 220, text: recordedText }
 const looks = { name: { minWidth: 235 }, lacks: { minWidth: 370 }, divisionName: { label: '区划', text: (row: Row) => row.divisionName } }
 const downloadSheet = () => perform(() => downloadList('/api/sources/incomplete', { ...divisions.scope, format: 'xlsx' }))
 const fillableRows = (rows: Row[]) => rows.filter(row => row.recorded)
@@ -27,11 +27,11 @@ async function fillFromRecords(rows: Row[], reload: () => Promise<void>) {
     :looks="looks" :adds="{ after: 'lacks', column: session.may('keepSources') ? recordedColumn : undefined }"
     search-for="名称片段、信用代码"
     :selectable="session.may('keepSources')" :row-path="row => `/sources/${row.id}${session.may('keepSources') ? '?edit=basic' : ''}`"
-    :empty="{ title: '没有待补全的企业', detail: '缺少地址、法定代表人、信用代码，或者只登记了厂区名称的企业列在这里。' }">
+    :empty="{ title: '暂无待补全的企业', detail: '缺少地址、法定代表人、信用代码，或仅登记厂区名称的企业在此列出。' }">
     <template #actions>
       <template v-if="session.may('keepSources')">
         <el-button type="primary" @click="downloadSheet">下载补全表</el-button>
-        <el-button @click="$router.push('/sources/import?kind=enterprises')">导入填好的表</el-button>
+        <el-button @click="$router.push('/sources/import?kind=enterprises')">导入补全表</el-button>
       </template>
     </template>
     <template v-if="session.may('keepSources')" #row-actions="{ row, reload }">
@@ -42,7 +42,7 @@ async function fillFromRecords(rows: Row[], reload: () => Promise<void>) {
         @click="fillFromRecords(rows, reload)">按笔录补全 {{ fillableRows(rows).length }} 家</el-button>
     </template>
     <template #above>
-      <p class="said muted inset">告知书和决定书要写明这些内容。点一行逐家补全；或者下载补全表，填好空格后导入，没有填的格子不改变档案。</p>
+      <p class="said muted inset">告知书和决定书须载明以下内容。可点击列表逐家补全，或下载补全表填写后导入，未填写的单元格不改变档案。</p>
     </template>
   </ListPage>
 </template>

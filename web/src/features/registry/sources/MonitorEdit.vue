@@ -44,14 +44,14 @@ watch(() => props.source.outlets, (outlets, before) => {
 const fields = computed(() => fieldsIn({
   path: '/api/monitors/{}',
   adds: [
-    ownField('password', '访问密码（PW）', 'text', { required: !existing, hint: existing ? '已加密保存，不显示；不改请留空。' : '加密保存。' }),
+    ownField('password', '访问密码（PW）', 'text', { required: !existing, hint: existing ? '已加密保存，不显示；如不修改请留空。' : '加密保存。' }),
     ownField('key', '加密密钥（HJ 212-2025）', 'text', {
       required: false, when: () => model.value.edition === 'auto' || model.value.edition === 'edition2025',
       hint: existing?.hasKey ? '已加密保存，不再显示。现场改了密钥才在这里填写，留空不改；远程更换请到“联网传输 › 入网管理 › 加密密钥”。' : 'SM4 密钥：32 位十六进制数，或 16 位字母、数字；不加密的设备留空。',
     }),
     ownField('outletId', '代表的排放口', 'choice', { required: false, when: () => !existing }),
     ownField('from', '起始日期', 'day', { required: false, when: () => !existing && Boolean(model.value.outletId) }),
-    ownField('leniencies', '宽限', 'checkboxes', { required: false, hint: '只对确认过的设备放开，每条报文仍记下发现的问题。' }),
+    ownField('leniencies', '宽限', 'checkboxes', { required: false, hint: '仅对已确认的设备开放，每条报文仍记录发现的问题。' }),
   ],
   overrides: {
     medium: { kind: 'radio', choices: { air: '废气', water: '废水' }, onChange: () => { model.value.systemType = model.value.medium === 'water' ? '32' : '31' } },

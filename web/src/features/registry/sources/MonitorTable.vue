@@ -18,7 +18,7 @@ function fitBinding(): FieldOverrides {
   const outlets = props.source.outlets.filter(one => !one.closed && one.medium === monitorToBind.value?.medium)
   return {
     outletId: { choices: Object.fromEntries(outlets.map(outlet => [outlet.id, `${outlet.code} ${plainText(outlet.name)}`])) },
-    record: { kind: 'radio', choices: { main: '主用（以它的数据为准）', spare: '备用（主用设备缺数时采用）' } },
+    record: { kind: 'radio', choices: { main: '主用（以其数据为准）', spare: '备用（主用设备缺数时采用）' } },
   }
 }
 
@@ -30,7 +30,7 @@ const mayBind = () => props.source.outlets.some(outlet => !outlet.closed)
 </script>
 
 <template>
-  <p v-if="source.monitors.length === 0" class="hint">尚未登记监测设备。未登记的设备发来的报文只进隔离区，不形成数据。</p>
+  <p v-if="source.monitors.length === 0" class="hint">尚未登记监测设备。未登记的设备发来的报文仅进入隔离区，不形成数据。</p>
   <el-table v-else :data="[...source.monitors]" row-key="id" size="small">
     <TableColumn v-slot="{ row }" :of="source.monitors" label="设备标识（MN）" min-width="205"><span class="code">{{ row.mn }}</span></TableColumn>
     <TableColumn v-slot="{ row }" :of="source.monitors" label="名称" min-width="90">{{ plainText(row.name) }}</TableColumn>
@@ -57,7 +57,7 @@ const mayBind = () => props.source.outlets.some(outlet => !outlet.closed)
     :more="({ record }) => ({ record: record === 'main' })" :extra-body="{ codes: [], version: monitorToBind.version }" @update:open="monitorToBind = undefined"
     @done="emit('changed')" />
   <RequestForm v-if="bindingToEnd" open :path="`/api/monitors/${bindingToEnd.monitor.id}/bindings/${bindingToEnd.binding.id}/end`" title="终止绑定" verb="保存"
-    next="指定了接替设备的，它自次日起代表该排放口。" :initial="{ until: bindingToEnd.binding.until ?? today() }" :extra-body="{ version: bindingToEnd.monitor.version }"
+    next="如已指定接替设备，该设备自次日起代表该排放口。" :initial="{ until: bindingToEnd.binding.until ?? today() }" :extra-body="{ version: bindingToEnd.monitor.version }"
     @update:open="bindingToEnd = undefined" @done="onEnded" />
 </template>
 

@@ -26,7 +26,7 @@ const points = computed<MapPoint[]>(() => {
 </script>
 
 <template>
-  <p v-if="source.longitude == null" class="hint">没有登记坐标，地图上只显示同县的其他企业。</p>
+  <p v-if="source.longitude == null" class="hint">未登记坐标，地图上仅显示同县的其他企业。</p>
   <RegionMap :region="county" :points="points" :selected="source.id" label="附近企业" class="nearby" />
   <p class="hint">边界用于示意，不作为执法界线；企业点按状况着色，蓝点为本企业的排放口。</p>
 </template>

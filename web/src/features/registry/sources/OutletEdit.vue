@@ -36,7 +36,7 @@ const fields = computed(() => fieldsIn({
     ownField('longitude', '坐标', 'number', { hint: '十进制度。', required: false }),
   ],
   overrides: {
-    medium: { hint: existing ? '登记后不能更改，历史数据依它解释。' : '' },
+    medium: { hint: existing ? '登记后不能更改，历史数据据此解释。' : '' },
     code: { hint: medium.value === 'air' ? '如 DA001' : '如 DW001' },
     referenceOxygen: medium.value === 'air' ? {} : null,
     traits: { kind: 'several', choices: traits },

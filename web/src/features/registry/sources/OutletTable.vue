@@ -8,7 +8,7 @@ const emit = defineEmits<{ edit: [outlet: Outlet] }>()
 </script>
 
 <template>
-  <p v-if="outlets.length === 0" class="hint">尚未登记排放口。登记后才能绑定监测设备、登记因子与限值。</p>
+  <p v-if="outlets.length === 0" class="hint">尚未登记排放口。登记后方可绑定监测设备、登记因子与限值。</p>
   <el-table v-else :data="[...outlets]" row-key="id" size="small">
     <TableColumn v-slot="{ row }" :of="outlets" label="编号" width="84"><span class="code">{{ row.code }}</span></TableColumn>
     <TableColumn v-slot="{ row }" :of="outlets" label="名称" min-width="150">{{ plainText(row.name) }}<small v-if="row.closed">（已关闭）</small></TableColumn>

@@ -53,7 +53,7 @@ function onCreated(id: string) {
     }"
     :behind="['industry', 'medium', 'risk', 'credit', 'tag', 'on']" :row-path="row => `/sources/${row.id}${asOfDay ? `?on=${asOfDay}` : ''}`"
     :row-title="row => row.name"
-    :empty="{ title: '暂无企业', detail: '每家企业一份档案，点名称打开。可以逐家新增，也可以从 Excel 表成批导入。' }">
+    :empty="{ title: '暂无企业', detail: '每家企业一份档案，点击名称打开。可逐家新增，也可从 Excel 表批量导入。' }">
     <template #filters="{ filter }">
       <el-select v-model="filter.kind" clearable placeholder="种类" aria-label="污染源种类" :options="kinds.data.value" :props="{ value: 'code', label: 'name' }" />
     </template>
@@ -88,7 +88,7 @@ function onCreated(id: string) {
     <template #cell-condition="{ row }"><StateTag :word="row.condition" :tone="row.conditionTone" /></template>
     <template #drawer="{ row }"><SourceSummary :id="row.id" :on="asOfDay" /></template>
     <template #above>
-      <p v-if="asOfDay" class="then" role="status">这是 {{ dayName(asOfDay) }} 24:00 的清单，之后的变化不显示；状况只看当天是否在产，风险只显示此后没有变过的。</p>
+      <p v-if="asOfDay" class="then" role="status">当前为 {{ dayName(asOfDay) }} 24:00 的清单，不含此后的变化；状况仅反映当天是否在产，风险仅显示此后未变更的等级。</p>
       <FormDrawer v-slot="{ close }" v-model="creating" title="新增企业" :width="760">
         <EnterpriseEdit @saved="onCreated" @cancel="close" />
       </FormDrawer>

@@ -7,8 +7,8 @@ import { awaitsHead, gapsOf, unapproved, type Part, type Unit } from './sheet'
 defineProps<{ units: readonly Unit[] }>()
 defineEmits<{ gap: [unit: Unit, part: Part] }>()
 const rules: Record<Part['part'], string> = {
-  dispatch: '可兼任', investigation: '至少 2 名持证人员', review: '不是承办人', legalReview: '不是承办、审查人', decision: '另一名负责人',
-  hearing: '不是承办人', discussion: '2 名负责人',
+  dispatch: '可兼任', investigation: '至少 2 名持证人员', review: '非承办人', legalReview: '非承办人、审查人', decision: '另一名负责人',
+  hearing: '非承办人', discussion: '2 名负责人',
 }
 const MAX_SHOWN = 6
 // Holders who are chosen or whose certificate is expiring come first.
@@ -37,16 +37,16 @@ const reliesOnSuperior = (unit: Unit) => unit.parts.some(part => part.holders.so
           </span>
           <span v-if="part.holders.length > MAX_SHOWN" class="who">等 {{ part.holders.length }} 人</span>
           <button v-if="part.missing && !awaitsHead(part)" type="button" class="gap" :class="{ quiet: !unit.people, large: part.onlyLarge }"
-            :aria-label="`${unit.shortName}的${words.CasePart[part.part].word}没有人`" @click="$emit('gap', unit, part)">
-            {{ part.holders.some(one => one.chosen) ? '还缺 1 人' : '没有人' }}
+            :aria-label="`${unit.shortName}的${words.CasePart[part.part].word}暂无人员`" @click="$emit('gap', unit, part)">
+            {{ part.holders.some(one => one.chosen) ? '尚缺 1 人' : '没有人' }}
           </button>
         </td>
         <td class="unbroken">
-          <span v-if="unit.missing && !unit.people" class="hint">还没有人员</span>
+          <span v-if="unit.missing && !unit.people" class="hint">暂无人员</span>
           <b v-else-if="unit.missing && !gapsOf(unit).some(part => !part.onlyLarge)" class="near">局领导批准后能办案</b>
           <b v-else-if="unit.missing" class="bad fault">✕ {{ unit.parts.filter(part => part.missing && !part.onlyLarge).length }} 个环节缺人</b>
           <b v-else-if="unit.lastDay" class="near">能办到 {{ monthAndDay(unit.lastDay) }}</b>
-          <b v-else-if="gapsOf(unit).length" class="near">能办案<small>较大案件还缺人</small></b>
+          <b v-else-if="gapsOf(unit).length" class="near">能办案<small>较大案件尚缺人员</small></b>
           <b v-else class="good in-order">✓ {{ reliesOnSuperior(unit) ? '靠上级能办案' : '能办案' }}</b>
         </td>
       </tr>

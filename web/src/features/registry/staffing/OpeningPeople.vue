@@ -39,7 +39,7 @@ const sheetCount = ref(0)
 
 async function chooseFile(chosen: File | undefined) {
   if (input.value) input.value.value = ''
-  if (!chosen || (rows.value.length > 0 && !await confirmAction(`现在名单里的 ${rows.value.length} 行尚未导入，换一份后不再保留。`, '换一份'))) return
+  if (!chosen || (rows.value.length > 0 && !await confirmAction(`当前名单中的 ${rows.value.length} 行尚未导入，更换名单后不再保留。`, '换一份'))) return
   file.value = chosen
   await readHeadings()
 }
@@ -88,7 +88,7 @@ async function importPeople() {
 }
 
 async function discardSheet() {
-  if (await confirmAction(`名单里的 ${rows.value.length} 行尚未导入，放弃后不再保留。已经导入的人不受影响。`, '放弃')) sheet.remove(rows.value)
+  if (await confirmAction(`名单中的 ${rows.value.length} 行尚未导入，放弃后不再保留。已导入的人员不受影响。`, '放弃')) sheet.remove(rows.value)
 }
 
 const validCount = computed(() => load.data.value?.sums.good ?? 0)
@@ -111,14 +111,14 @@ const verdict = computed(() => {
   if (shortUnit) {
     const parts = gapsOf(shortUnit).filter(part => !part.onlyLarge).map(part => words.CasePart[part.part].word)
     if (parts.length === 0) return { text: `${shortUnit.shortName}待局领导批准岗位后能办案`, tone: 'near' }
-    return { text: `${shortUnit.shortName}的${parts.slice(0, 2).join('、')}${parts.length > 2 ? '等环节' : ''}还缺人`, tone: 'bad' }
+    return { text: `${shortUnit.shortName}的${parts.slice(0, 2).join('、')}${parts.length > 2 ? '等环节' : ''}尚缺人员`, tone: 'bad' }
   }
-  if (ableUnits.length === 0) return { text: '还没有人能办案', tone: 'bad' }
+  if (ableUnits.length === 0) return { text: '暂无能办案的人员', tone: 'bad' }
   if (expiringUnit) return { text: `${expiringUnit.shortName}只能办案到 ${monthAndDay(expiringUnit.lastDay!)}`, tone: 'near' }
   const ableNames = `${ableUnits.slice(0, 2).map(unit => unit.shortName).join('、')}${ableUnits.length > 2 ? '等' : ''}`
-  const who = ableUnits.length > 1 && ableUnits.length === units.value.length ? '每个单位都' : ableNames
+  const who = ableUnits.length > 1 && ableUnits.length === units.value.length ? '各单位均' : ableNames
   const largeCaseGaps = [...new Set(ableUnits.flatMap(gapsOf).map(part => words.CasePart[part.part].word))]
-  return largeCaseGaps.length ? { text: `${who}能办一般案件；较大案件的${largeCaseGaps.join('、')}还缺人`, tone: 'near' } : { text: `${who}能办案`, tone: 'good' }
+  return largeCaseGaps.length ? { text: `${who}能办一般案件；较大案件的${largeCaseGaps.join('、')}尚缺人员`, tone: 'near' } : { text: `${who}能办案`, tone: 'good' }
 })
 
 function assignPost(who: Part['candidates'][number], post: string) {
@@ -135,7 +135,7 @@ function assignPost(who: Part['candidates'][number], post: string) {
     <template #default="{ data }">
       <div class="in-column">
         <header class="top">
-          <h1 class="grow"><template v-if="validCount">导入这 {{ validCount }} 人后，</template><span :class="verdict.tone">{{ plainText(verdict.text) }}</span></h1>
+          <h1 class="grow"><template v-if="validCount">导入以上 {{ validCount }} 人后，</template><span :class="verdict.tone">{{ plainText(verdict.text) }}</span></h1>
           <span v-if="rows.length && data.fileName" class="hint">{{ plainText(data.fileName) }} · 尚未写入</span>
           <input ref="input" type="file" accept=".xlsx,.xls,.docx,.csv,.txt,.htm,.html,.xml" class="only-read" tabindex="-1" aria-hidden="true"
             @change="chooseFile(($event.target as HTMLInputElement).files?.[0])">
@@ -144,7 +144,7 @@ function assignPost(who: Part['candidates'][number], post: string) {
         </header>
         <p v-if="problem" class="box-refused fault" role="alert"><b>{{ problem.title }}</b> <CodeLink :code="problem.code" /></p>
         <p v-if="failed" class="box-refused fault" role="alert">
-          <b>刚才的修改尚未保存：{{ failed.title }}</b> <button type="button" class="as-link" @click="sheet.save()">再试一次</button>
+          <b>本次修改尚未保存：{{ failed.title }}</b> <button type="button" class="as-link" @click="sheet.save()">重试</button>
         </p>
         <div v-if="headings && (!headings.fits || !busy)" class="card">
           <ImportMapping :view="headings" :busy="busy" :known="{}" @confirm="uploadMapped" @look="readHeadings" @cancel="headings = undefined" />
@@ -154,37 +154,37 @@ function assignPost(who: Part['candidates'][number], post: string) {
             <section class="card flat" aria-label="办案各环节人员配备">
               <header class="head">
                 <h2>办案各环节人员配备</h2>
-                <span class="hint grow">{{ validCount && !showsBefore ? '粗体是这次导入的，灰色是已有的' : '按现在的人员、执法证和岗位' }}</span>
-                <el-checkbox v-if="validCount" v-model="showsBefore">看导入以前</el-checkbox>
+                <span class="hint grow">{{ validCount && !showsBefore ? '粗体为本次导入的人员，灰色为已有人员' : '按当前人员、执法证和岗位' }}</span>
+                <el-checkbox v-if="validCount" v-model="showsBefore">查看导入前</el-checkbox>
                 <button type="button" class="as-link" @click="isExampleOpen = true">五人分工示例 ›</button>
               </header>
-              <p v-if="!units.length" class="foot">暂无生态环境局或者分局。名单里的每个人都要属于一个机构。<RouterLink to="/opening/agency">登记机构 ›</RouterLink></p>
+              <p v-if="!units.length" class="foot">暂无生态环境局或分局。名单中的每位人员均须属于一个机构。<RouterLink to="/opening/agency">登记机构 ›</RouterLink></p>
               <div v-else class="frame"><CaseCover :units="validCount && showsBefore ? data.before : units"
                 @gap="(unit, part) => pickedGapKey = gapKey(unit, part)" /></div>
               <p v-for="lack in staffedUnits.length ? data.unstaffed : []" :key="lack" class="foot near">{{ lack }}</p>
               <p v-if="data.loose" class="foot near">
-                {{ data.loose }} 个账号没有连到人员档案，收不到派给本人的任务。把本人写进名单即可连上，或者<RouterLink to="/accounts?state=loose">逐个关联 ›</RouterLink>
+                {{ data.loose }} 个账号未关联人员档案，无法收到派发给本人的任务。将本人加入名单即可关联，或<RouterLink to="/accounts?state=loose">逐个关联 ›</RouterLink>
               </p>
             </section>
             <aside v-if="gap" class="card flat gap" aria-label="补上缺的人">
-              <h2 class="head">{{ plainText(gap.unit.shortName) }}的{{ gap.word }}由谁来做</h2>
+              <h2 class="head">{{ plainText(gap.unit.shortName) }}的{{ gap.word }}的人选</h2>
               <button v-for="who in gap.part.candidates" :key="who.name" type="button" class="way plain-button" @click="assignPost(who, gap.part.post)">
-                由{{ plainText(who.name) }}担任<small>给此人加上“{{ gap.part.post }}”岗位</small>
+                由{{ plainText(who.name) }}担任<small>为此人添加“{{ gap.part.post }}”岗位</small>
               </button>
               <button v-if="gap.part.part === 'discussion'" type="button" class="way plain-button"
                 @click="sheet.add({ 单位: gap.unit.shortName, 职务: '副局长', 岗位: '不开账号' })">
-                把副局长写进名单<small>只填姓名，不用开账号；一般案件用不到</small>
+                将副局长加入名单<small>只需填写姓名，无需开通账号；一般案件不涉及</small>
               </button>
               <button v-else type="button" class="way plain-button" @click="sheet.add({ 单位: gap.unit.shortName, 岗位: gap.part.post })">
-                给{{ plainText(gap.unit.shortName) }}再加 1 人
-                <small v-if="gap.part.part === 'legalReview'">初次从事的须有法律职业资格（行政处罚法第五十八条）</small>
+                为{{ plainText(gap.unit.shortName) }}增加 1 人
+                <small v-if="gap.part.part === 'legalReview'">初次从事的人员须有法律职业资格（行政处罚法第五十八条）</small>
                 <small v-else-if="gap.part.part === 'investigation'">须有有效的执法证（行政处罚法第四十二条）</small>
               </button>
               <button v-if="units[0] && units[0].division !== gap.unit.division && gap.unit.division.startsWith(units[0].division.replace(/(00)+$/, ''))"
                 type="button" class="way plain-button" @click="sheet.add({ 单位: units[0].shortName, 岗位: gap.part.post })">
-                由{{ plainText(units[0].shortName) }}的人担任<small>在名单里加一行；此人会收到下属各单位的案件</small>
+                由{{ plainText(units[0].shortName) }}的人担任<small>在名单中增加一行；此人将收到下属各单位的案件</small>
               </button>
-              <p class="foot hint">现在不选也能导入，这一条会留在<RouterLink to="/opening">开通向导</RouterLink>里。</p>
+              <p class="foot hint">暂不选择也可导入，该项将保留在<RouterLink to="/opening">开通向导</RouterLink>中。</p>
             </aside>
           </div>
           <div v-if="rows.length" class="pair">
@@ -192,12 +192,12 @@ function assignPost(who: Part['candidates'][number], post: string) {
               <SheetRows :key="sheetCount" :view="data" :sheet="sheet" />
               <p v-if="unreadColumns.length" class="foot hint">未读取：{{ unreadColumns.map(plainText).join('、') }}。</p>
             </section>
-            <aside class="card flat sums" aria-label="导入时一次办好">
-              <h2 class="head">导入时一次办好</h2>
+            <aside class="card flat sums" aria-label="导入时一并办理">
+              <h2 class="head">导入时一并办理</h2>
               <dl>
                 <div><dt>人员档案<small>新建 {{ data.sums.newPeople }} 份，并入 {{ validCount - data.sums.newPeople }} 份</small></dt><dd>{{ validCount }}</dd></div>
                 <div>
-                  <dt>执法证<small v-if="data.sums.undated">{{ data.sums.undated }} 本没有写起始日，从今天起算</small></dt><dd>{{ data.sums.certificates }}</dd>
+                  <dt>执法证<small v-if="data.sums.undated">{{ data.sums.undated }} 本未填写起始日，自今日起算</small></dt><dd>{{ data.sums.certificates }}</dd>
                 </div>
                 <div>
                   <dt>新账号<small>授予 {{ data.sums.posts }} 个岗位{{ data.sums.keptAccounts ? `；另有 ${data.sums.keptAccounts} 人沿用原账号` : '' }}</small></dt>
@@ -205,21 +205,21 @@ function assignPost(who: Part['candidates'][number], post: string) {
                 </div>
               </dl>
               <div class="end">
-                <p v-if="faultyCount" class="bad">{{ faultyCount }} 行要更正，这次不导入，会留在这里。</p>
-                <p v-if="data.sums.newAccounts" class="hint">随后打印初始口令条，每人一张。口令只显示这一次，首次登录必须修改。</p>
+                <p v-if="faultyCount" class="bad">{{ faultyCount }} 行需更正，本次不导入，将保留在此处。</p>
+                <p v-if="data.sums.newAccounts" class="hint">随后打印初始密码条，每人一张。密码仅显示一次，首次登录必须修改。</p>
                 <el-button type="primary" size="large" :disabled="!validCount" :loading="busy" @click="importPeople">
                   导入 {{ validCount }} 人{{ data.sums.newAccounts ? '并开通账号' : '' }}
                 </el-button>
-                <button type="button" class="as-link" @click="discardSheet">放弃这份名单</button>
+                <button type="button" class="as-link" @click="discardSheet">放弃该名单</button>
               </div>
             </aside>
           </div>
           <section v-else class="card start" aria-label="名单">
-            <h2>一张表办好人员、执法证、岗位和账号</h2>
-            <p>上传单位现有的花名册或者填好的空表（Excel、WPS 或者纯文本表格，一次最多 200 人）。先核对，后写入；名录里已有的人并入原档案，换证、加岗位也可以这样办。</p>
+            <h2>一张表完成人员、执法证、岗位和账号登记</h2>
+            <p>上传单位现有的花名册或填好的空表（Excel、WPS 或纯文本表格，一次最多 200 人）。先核对，后写入；名录中已有的人员并入原档案，换证、增加岗位也可按此办理。</p>
             <p class="links">
-              <button type="button" class="as-link" @click="sheet.add({})">不用表格，直接填写</button>
-              <RouterLink to="/accounts?state=unused">口令条丢了，重发 ›</RouterLink>
+              <button type="button" class="as-link" @click="sheet.add({})">不使用表格，直接填写</button>
+              <RouterLink to="/accounts?state=unused">重发密码条 ›</RouterLink>
               <RouterLink to="/enterprise-accounts?state=none">邀请企业 ›</RouterLink>
               <RouterLink to="/opening">回到开通向导 ›</RouterLink>
             </p>

@@ -42,7 +42,7 @@ const lists: Record<string, string> = { 单位: `${id}-units`, 岗位: `${id}-po
 <template>
   <header class="in-row-wide inset">
     <h2>名单</h2>
-    <span class="hint">{{ sortedRows.length }} 行{{ toCheck ? `，要核对的有 ${toCheck} 行` : '' }}；点单元格可以直接改，改了就保存</span>
+    <span class="hint">{{ sortedRows.length }} 行{{ toCheck ? `，待核对 ${toCheck} 行` : '' }}；点击单元格可直接修改，修改后自动保存</span>
     <span class="grow" />
     <el-checkbox v-model="everyColumn">显示全部列</el-checkbox>
     <el-button size="small" @click="sheet.add({})">加一行</el-button>
@@ -67,9 +67,9 @@ const lists: Record<string, string> = { 单位: `${id}-units`, 岗位: `${id}-po
               @typed="text => sheet.set(row, column, text)" />
           </td>
           <td class="unbroken">
-            <b v-if="has(row, 'fault')" class="fault">要更正</b><b v-else-if="has(row, 'doubt')" class="doubt">请留意</b><span v-else class="good">✓ 可导入</span>
+            <b v-if="has(row, 'fault')" class="fault">需更正</b><b v-else-if="has(row, 'doubt')" class="doubt">请留意</b><span v-else class="good">✓ 可导入</span>
           </td>
-          <td class="unbroken"><button type="button" class="as-link" :aria-label="`删去第${row.number}行`" @click="sheet.remove([row])">删去</button></td>
+          <td class="unbroken"><button type="button" class="as-link" :aria-label="`删除第${row.number}行`" @click="sheet.remove([row])">删去</button></td>
         </tr>
         <tr v-if="ownRemarks(row).length" class="remarks">
           <td />
@@ -86,7 +86,7 @@ const lists: Record<string, string> = { 单位: `${id}-units`, 岗位: `${id}-po
     </table>
   </div>
   <p v-if="shownRows.length < sortedRows.length" class="more hint">
-    另有 {{ sortedRows.length - shownRows.length }} 行，都没有问题 <button type="button" class="as-link" @click="everyRow = true">展开 ›</button>
+    另有 {{ sortedRows.length - shownRows.length }} 行，均无问题 <button type="button" class="as-link" @click="everyRow = true">展开 ›</button>
   </p>
   <datalist :id="lists.单位"><option v-for="unit in view.units" :key="unit" :value="unit" /></datalist>
   <datalist :id="lists.岗位"><option v-for="post in view.posts" :key="post" :value="post" /></datalist>

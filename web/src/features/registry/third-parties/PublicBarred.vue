@@ -13,7 +13,7 @@ const load = useLoad(() => getAll('/api/public/barred'))
   <p class="hint">因弄虚作假等被列入禁入的第三方环保服务机构；禁入期内不能为本地企业提供监测、运维和评价服务。</p>
   <LoadState :load="load">
     <template #default="{ data }">
-      <p v-if="data.length === 0" class="card gap-above">目前没有禁入的机构。</p>
+      <p v-if="data.length === 0" class="card gap-above">暂无禁入的机构。</p>
       <article v-for="row in data" :key="row.id" class="card gap-above">
         <b>{{ plainText(row.name) }}</b>
         <p>{{ plainText(row.barredFor) }}</p>

@@ -23,13 +23,13 @@ const columns: Column<RowOf<'/api/vehicles'>>[] = [
 </script>
 
 <template>
-  <ListPage name="vehicles" path="/api/vehicles" topic="vehicles" :columns="columns" search-for="号牌的开头，如陕H12"
+  <ListPage name="vehicles" path="/api/vehicles" topic="vehicles" :columns="columns" search-for="号牌前几位，如陕H12"
     :initial="{ every: '' }" :row-title="row => row.id"
-    :empty="{ title: '没有找到车辆', detail: '机动车和非道路移动机械及其检验结果，用表格成批导入。' }">
+    :empty="{ title: '未找到车辆', detail: '机动车和非道路移动机械及其检验结果，可通过表格批量导入。' }">
     <template #filters="{ filter }">
-      <el-checkbox :model-value="filter.every === 'true'" label="包括检验合格的" @change="on => { filter.every = on ? 'true' : '' }" />
+      <el-checkbox :model-value="filter.every === 'true'" label="包含检验合格的车辆" @change="on => { filter.every = on ? 'true' : '' }" />
     </template>
-    <template #above><p class="hint note inset">按号牌的开头查找全部车辆；不查找时先列最近检验不合格的。</p></template>
+    <template #above><p class="hint note inset">输入号牌前几位可查找全部车辆；默认列出最近检验不合格的车辆。</p></template>
     <template #actions>
       <el-button v-if="session.may('editSources')" @click="$router.push('/sources/import?kind=vehicles')">导入</el-button>
       <RequestButton path="/api/vehicles" word="登记" title="登记移动源" permission="editSources" />

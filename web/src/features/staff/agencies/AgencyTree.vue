@@ -44,7 +44,7 @@ const shownUnit = computed(() => flattenUnits(load.data.value ?? []).find(unit =
   <div class="agencies">
     <PageTitle />
     <LoadState :load="load">
-      <EmptyState v-if="!lines.length" kind="empty" title="暂无机构" detail="安全管理员登记机构后，在这里登记各级的编制，与实有人员对照。" />
+      <EmptyState v-if="!lines.length" kind="empty" title="暂无机构" detail="安全管理员登记机构后，在此登记各级编制，与实有人员对照。" />
       <template v-else>
         <StrengthChart :units="chartLines" class="card" />
         <section class="card">
@@ -67,7 +67,7 @@ const shownUnit = computed(() => flattenUnits(load.data.value ?? []).find(unit =
                 :filter="`${row.own ? 'organisationId' : 'agency'}=${row.unit.id}`" />
             </TableColumn>
           </el-table>
-          <p class="hint gap-around">上级的数字含下属机构。空编是编制减在编，只算登记了编制并且人人建档的机构。点机构名称查看职责和文书名义，或者登记编制。</p>
+          <p class="hint gap-around">上级的数字含下属机构。空编为编制数减在编数，仅统计已登记编制且全员建档的机构。点击机构名称查看职责和文书名义，或登记编制。</p>
         </section>
       </template>
     </LoadState>

@@ -20,18 +20,18 @@ const units = useLoad(() => getAll('/api/organisations'))
   <ListPage name="staff-files" path="/api/staff-files" :states="states" search-for="姓名、单位" :by-division="false"
     :row-path="row => `/people/${row.id}`"
     :looks="{ presence: { text: row => (row.seconded ? `${words.CareerNoteKind[row.seconded].word} ${row.secondedDays} 天` : '在岗') } }"
-    :empty="{ title: '暂无人员', detail: '安全管理员登记人员后，在每个人的档案里填写编制、学历和借调。' }">
+    :empty="{ title: '暂无人员', detail: '安全管理员登记人员后，在各人员档案中填写编制、学历和借调。' }">
     <template #above>
       <p class="hint inset">
-        持证：在岗、执法证有效、岗位培训没有超期，各处都按这个数。“培训未登记”的，请打开本人，登记最近一次岗位培训的取得日期。
-        培训过期或者没有登记的人，有两种情况不能派出：首次领证已满5年；本单位过半持证人员（不算本人）已经登记。
+        持证：在岗、执法证有效、岗位培训未超期，各页面均按此口径统计。对“培训未登记”的人员，请打开其档案，登记最近一次岗位培训的取得日期。
+        培训过期或未登记的人员，在以下两种情况下不能派出：首次领证已满5年；本单位过半持证人员（不含本人）已登记。
       </p>
     </template>
     <template #filters="{ filter }">
       <el-select v-model="filter.agency" clearable filterable placeholder="机构" aria-label="机构" @change="filter.own = undefined">
         <el-option v-for="one in units.data.value" :key="one.id" :value="one.id" :label="plainText(one.shortName)" />
       </el-select>
-      <el-tag v-if="filter.own" closable @close="filter.own = undefined">只看本级</el-tag>
+      <el-tag v-if="filter.own" closable @close="filter.own = undefined">仅看本级</el-tag>
       <el-select v-model="filter.work" clearable placeholder="从事" aria-label="从事" :options="optionsOf(words.StaffWork)" />
     </template>
     <template v-if="session.may('keepStaffFiles')" #actions><el-button @click="$router.push('/staff-files/import')">导入档案</el-button></template>

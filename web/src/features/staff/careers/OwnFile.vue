@@ -12,7 +12,7 @@ const load = useLoad(() => get('/api/staff-files/mine'))
   <LoadState :load="load">
     <template #default="{ data }">
       <div v-if="data.personId" class="own"><PersonFile :person="data.personId" /></div>
-      <EmptyState v-else kind="empty" title="这个岗位下没有您的档案" detail="请切换到本单位的岗位，或者请安全管理员把您登记到所在机构。" />
+      <EmptyState v-else kind="empty" title="该岗位下无您的档案" detail="请切换到本单位的岗位，或请安全管理员将您登记到所在机构。" />
     </template>
   </LoadState>
 </template>

@@ -41,7 +41,7 @@ const kinds = [
 ] as const
 
 async function removeNote(note: Note) {
-  if (!await confirmAction(`删除“${note.title}”？只用于登记有误的记录。`, '删除')) return
+  if (!await confirmAction(`删除“${note.title}”？仅用于登记有误的记录。`, '删除')) return
   await perform(() => call('DELETE', `${path}/notes/${note.id}`), '已删除')
   await load.reload()
 }
@@ -82,7 +82,7 @@ async function removeNote(note: Note) {
           <StateTag v-bind="words.ExemptionState[plea.state]" />
         </li>
       </ul>
-      <p class="hint">保险和体检只有本人和管理档案的人员可以看到{{ data.seesPrivate ? '' : '，这里不显示' }}。</p>
+      <p class="hint">保险和体检信息仅本人和档案管理人员可查看{{ data.seesPrivate ? '' : '，此处不显示' }}。</p>
     </template>
   </LoadState>
 </template>

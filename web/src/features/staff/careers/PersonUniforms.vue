@@ -17,7 +17,7 @@ const load = useLoad(async () => (await getAll('/api/uniforms', { person: props.
 useLive('people', () => void load.reload())
 
 async function remove(issue: RowOf<'/api/uniforms'>) {
-  if (!await confirmAction(`删除 ${issue.issuedOn} 配发${issue.name}的记录？只用于登记有误的记录。`, '删除')) return
+  if (!await confirmAction(`删除 ${issue.issuedOn} 配发${issue.name}的记录？仅用于登记有误的记录。`, '删除')) return
   await perform(() => call('DELETE', `/api/uniforms/${issue.id}`), '已删除')
   await load.reload()
 }
@@ -28,7 +28,7 @@ async function remove(issue: RowOf<'/api/uniforms'>) {
     <template #default="{ data }">
       <div class="head">
         <RouterLink v-if="data[0]" :to="`/uniforms?person=${person}`">{{ words.ClimateZone[data[0].zone].word }}，历次配发</RouterLink>
-        <span v-else class="hint">没有配发记录。</span>
+        <span v-else class="hint">暂无配发记录。</span>
         <IssueUniform :person="person" :last="data[0]" @done="load.reload" />
       </div>
       <ul>

@@ -10,7 +10,7 @@ export default [
   { path: '/mentorings/:id', component: () => import('./MentoringFile.vue'), meta: { title: '结对', permission: 'readPeople' } },
   ...generatedRoutes('/api/exemptions', entry('尽职免责'), {
     begins: { word: '申请免责', permission: 'handleTasks', next: '交法制机构核查。' },
-    empty: { title: '没有您可以查看的申请', detail: '已经尽职而被追责的，由本人申请，法制机构核查，局领导认定。内容只有本人、法制机构和负责人可以看到。' },
-    looks: { withdraw: { confirm: '撤回后这份申请不再办理。' } },
+    empty: { title: '暂无您可查看的申请', detail: '已尽职而被追责时，由本人申请，法制机构核查，局领导认定。内容仅本人、法制机构和负责人可查看。' },
+    looks: { withdraw: { confirm: '撤回后该申请不再办理。' } },
   }),
 ] satisfies FeatureRoutes

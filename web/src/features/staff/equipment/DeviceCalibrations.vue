@@ -37,13 +37,13 @@ watch(() => props.device, () => void Promise.all([reload(), reloadUnfit()]))
           <component :is="row.withdrawnFor ? 's' : 'span'">{{ dayText(row.on) }} 至 {{ dayText(row.until) }}</component>
         </TableColumn>
       </el-table>
-      <p v-else class="hint">{{ device.needsCalibration ? '暂无检定记录：登记之前不能借出，测得的数值不能作为证据。' : '这件装备登记为无需检定。' }}</p>
-      <p v-if="problem" class="hint">没能查找受影响的测量值：{{ problem.title }}</p>
+      <p v-else class="hint">{{ device.needsCalibration ? '暂无检定记录：登记前不能借出，测得的数值不能作为证据。' : '该装备登记为无需检定。' }}</p>
+      <p v-if="problem" class="hint">未能查找受影响的测量值：{{ problem.title }}</p>
       <UnfitValues v-else-if="unfitValues?.length" :values="unfitValues" named />
-      <p v-else-if="unfitValues" class="hint">近一年的笔录里，没有查到它在检定失效期间的测量值。</p>
+      <p v-else-if="unfitValues" class="hint">近一年的笔录中，未查到该装备在检定失效期间的测量值。</p>
     </section>
     <aside v-if="todayStatus">
-      <a :href="todayStatus.address" target="_blank" rel="noopener" aria-label="打开扫码看到的档案"><Code :text="todayStatus.address" label="装备的二维码" /></a>
+      <a :href="todayStatus.address" target="_blank" rel="noopener" aria-label="打开扫码档案页"><Code :text="todayStatus.address" label="装备的二维码" /></a>
       <p>扫码 <b>{{ todayStatus.scans }}</b> 次</p>
       <p v-if="todayStatus.lastScanAt" class="hint">最近 {{ shortText(todayStatus.lastScanAt) }}</p>
       <RouterLink v-if="session.may('keepEquipment')" :to="{ path: '/equipment/labels', query: { ids: device.id } }">打印标签</RouterLink>

@@ -26,11 +26,11 @@ const print = () => window.print()
       <div>
         <section class="card no-print in-row-wide gap-below">
           <h1>装备标签 {{ data.total }} 枚</h1>
-          <p class="hint grow">A4 不干胶纸，每张 {{ onSheet }} 枚（63.5 × 38.1 毫米），按实际大小打印。重新检定后不用换标签。</p>
+          <p class="hint grow">A4 不干胶纸，每张 {{ onSheet }} 枚（63.5 × 38.1 毫米），按实际大小打印。重新检定后无需更换标签。</p>
           <el-pagination v-if="data.total > size" v-model:current-page="page" :page-size="size" :total="data.total" layout="prev, pager, next" size="small" />
-          <el-button type="primary" :disabled="!labels.length" @click="print">{{ data.total > size ? `打印这 ${labels.length} 枚` : '打印' }}</el-button>
+          <el-button type="primary" :disabled="!labels.length" @click="print">{{ data.total > size ? `打印 ${labels.length} 枚` : '打印' }}</el-button>
         </section>
-        <EmptyState v-if="!labels.length" kind="empty" title="没有要打印的标签" detail="请在装备台账里选择装备；已报废的不打印。" />
+        <EmptyState v-if="!labels.length" kind="empty" title="暂无待打印的标签" detail="请在装备台账中选择装备；已报废的装备不打印。" />
         <LabelPaper :labels="labels" />
       </div>
     </template>

@@ -24,7 +24,7 @@ const isEditOpen = ref(false)
       </header>
       <ModelGuide :guide="guide" :at="`/api/equipment-models/${id}`" />
       <RequestForm v-model:open="isEditOpen" :path="`/api/equipment-models/${id}/describe`" title="编辑型号资料" verb="保存" :extra-body="{ version }"
-        next="任何人扫标签都能看到，请不要放入人名、价格和案情。" @done="load.reload()" @stale="load.reload()"
+        next="任何人扫描标签均可查看，请勿包含人名、价格和案情。" @done="load.reload()" @stale="load.reload()"
         :initial="{ ...guide, videoIds: [...guide.videos], manualIds: [...guide.manuals] }" />
     </template>
   </LoadState>

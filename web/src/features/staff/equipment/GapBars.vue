@@ -17,7 +17,7 @@ const width = (pieces: number | null) => ({ width: `${100 * (pieces ?? 0) / maxN
       <span class="track"><i class="covered" :style="width(sum.covered)" /><i class="gap" :style="width(sum.gap)" /></span>
       <span class="number">{{ sum.need === null ? '未知' : `缺 ${sum.gap} / ${sum.need}` }}</span>
     </RouterLink>
-    <p v-if="!bars.length" class="hint">没有缺口。</p>
+    <p v-if="!bars.length" class="hint">暂无缺口。</p>
   </section>
 </template>
 

@@ -19,10 +19,10 @@ const priceText = (line: Line) => (line.priceFen === null ? '未知' : numberTex
 
 <template>
   <ListPage name="equipment-gaps" path="/api/equipment-gaps/lines" search-for="种类、单位"
-    :empty="{ title: '没有适用装备标准的单位', detail: '按登记的机构和人员算出应配数，与装备台账对照。哪些单位适用，在“达标测算”里设定。' }">
+    :empty="{ title: '暂无适用装备标准的单位', detail: '按登记的机构和人员计算应配数，与装备台账对照。适用单位在“达标测算”中设定。' }">
     <template #filters="{ filter }">
       <ChoiceSelect v-model="filter.organisationId" label="单位" :choices="holders" />
-      <el-tag v-if="filter.agency" closable @close="filter.agency = undefined">只看一个机构及其下属</el-tag>
+      <el-tag v-if="filter.agency" closable @close="filter.agency = undefined">按机构（含下属）筛选</el-tag>
       <ChoiceSelect v-model="filter.kind" label="种类" :choices="kinds" />
     </template>
     <template #cell-have="{ row }">
@@ -39,6 +39,6 @@ const priceText = (line: Line) => (line.priceFen === null ? '未知' : numberTex
         :title="`${shortKind(priceLine.kindName)}的参考单价`"
         verb="保存" :initial="{ price: priceLine.ownPriceFen && priceLine.ownPriceFen / 100 }" @done="reload" />
     </template>
-    <template #foot><span v-if="session.may('keepEquipment')" class="hint">点单价可以填写参考单价</span></template>
+    <template #foot><span v-if="session.may('keepEquipment')" class="hint">点击单价可填写参考单价</span></template>
   </ListPage>
 </template>

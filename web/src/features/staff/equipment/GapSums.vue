@@ -45,12 +45,12 @@ const exportLines = () => perform(() => downloadList('/api/equipment-gaps/lines'
 <template>
   <LoadState :load="load">
     <template #default="{ data: { all, organisations, kinds } }">
-      <EmptyState v-if="!organisations.length" kind="empty" title="这个地区暂无机构" detail="登记机构和人员以后，这里按装备标准算出每个单位的缺口和经费。" />
+      <EmptyState v-if="!organisations.length" kind="empty" title="该地区暂无机构" detail="登记机构和人员后，在此按装备标准计算每个单位的缺口和经费。" />
       <div v-else class="in-column">
         <section class="card">
           <header>
             <PageTitle />
-            <p class="hint">按执法装备标准化建设指导标准的标配装备、今天的在岗人数和可用装备（在库或借出）计算；没有登记的装备算作缺口。</p>
+            <p class="hint">按执法装备标准化建设指导标准的标配装备、当前在岗人数和可用装备（在库或借出）计算；未登记的装备计为缺口。</p>
             <el-button class="no-print" @click="exportLines">导出对照表</el-button>
           </header>
           <div class="figures">
@@ -61,7 +61,7 @@ const exportLines = () => perform(() => downloadList('/api/equipment-gaps/lines'
         <div class="charts">
           <GapBars title="各单位" :bars="organisations.filter(one => one.applies)
             .map(({ id, name, sum }) => ({ name, sum, to: linesRoute('required', { organisationId: id }) }))" />
-          <GapBars title="缺得最多的种类" :bars="largestGaps(kinds)" />
+          <GapBars title="缺口最大的种类" :bars="largestGaps(kinds)" />
         </div>
         <section class="card">
           <el-table :data="[...organisations].sort((a, b) => Number(b.applies) - Number(a.applies))" size="small">

@@ -52,10 +52,10 @@ async function applyToAll(word: string, act: (device: Line['device']) => Promise
     }
     catch (thrown) {
       const { status, title } = asProblem(thrown)
-      line.refused = status === 409 ? '扫码以后别人动过这件装备，请再扫一次。' : title
+      line.refused = status === 409 ? '扫码后该装备已被他人操作，请重新扫码。' : title
     }
   const failedCount = pendingLines.value.length
-  statusText.value = `已${word} ${batch.length - failedCount} 件${failedCount ? `；${failedCount} 件没有${word}，原因写在各行` : ''}。`
+  statusText.value = `已${word} ${batch.length - failedCount} 件${failedCount ? `；${failedCount} 件未${word}，原因见各行` : ''}。`
   busy.value = false
   focus()
 }
@@ -76,10 +76,10 @@ function resetLines(remainingLines: Line[]) {
     <section class="card">
       <PageTitle />
       <form @submit.prevent="scan">
-        <el-input ref="box" v-model="scanText" size="large" aria-label="标签或装备编号" placeholder="用扫码枪扫标签，或者输入装备编号后回车" autocomplete="off" />
+        <el-input ref="box" v-model="scanText" size="large" aria-label="标签或装备编号" placeholder="用扫码枪扫描标签，或输入装备编号后回车" autocomplete="off" />
       </form>
       <p class="said" role="status">{{ statusText }}</p>
-      <EmptyState v-if="!lines.length" kind="empty" title="一件一件扫过去" detail="扫到的装备列在这里，再一次全部借出或者全部归还。" />
+      <EmptyState v-if="!lines.length" kind="empty" title="请逐件扫码" detail="已扫描的装备在此列出，可一次全部借出或归还。" />
       <ul v-else class="unmarked">
         <li v-for="line in lines" :key="line.device.id">
           <div>
@@ -94,7 +94,7 @@ function resetLines(remainingLines: Line[]) {
             <StateTag v-if="line.device.calibration !== 'exempt'" v-bind="words.CalibrationStanding[line.device.calibration]" />
             <StateTag v-if="line.device.borrowerName" :word="`借给${line.device.borrowerName}`" tone="blue" />
             <StateTag v-else v-bind="words.EquipmentState[line.device.state]" />
-            <el-button text :disabled="busy" @click="resetLines(lines.filter(other => other !== line))">去掉</el-button>
+            <el-button text :disabled="busy" @click="resetLines(lines.filter(other => other !== line))">移除</el-button>
           </template>
         </li>
       </ul>
@@ -106,7 +106,7 @@ function resetLines(remainingLines: Line[]) {
       <label for="until">应还日期</label>
       <el-date-picker id="until" v-model="until" value-format="YYYY-MM-DD" :clearable="false" />
       <label for="purpose">用途</label>
-      <el-input id="purpose" v-model="purpose" :maxlength="200" placeholder="可以不填" />
+      <el-input id="purpose" v-model="purpose" :maxlength="200" placeholder="选填" />
       <el-button type="primary" size="large" :disabled="busy || !pendingLines.length" @click="lend">全部借出</el-button>
       <hr>
       <el-button size="large" :disabled="busy || !pendingLines.length" @click="takeBack">全部归还</el-button>

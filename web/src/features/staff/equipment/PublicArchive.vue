@@ -26,11 +26,11 @@ const load = useLoad(async () => {
         <p class="hint">执法装备档案 {{ data.number }}</p>
         <h1>{{ data.kindName }}</h1>
         <p>{{ plainText(data.modelName) }}</p>
-        <p v-if="data.gone" class="standing bad" role="status"><b>这件装备已经停用</b></p>
+        <p v-if="data.gone" class="standing bad" role="status"><b>该装备已停用</b></p>
         <p v-else class="standing" :class="words.CalibrationStanding[data.calibration].tone" role="status">
           <b>{{ words.CalibrationStanding[data.calibration].word }}</b>
           <template v-if="data.calibratedUntil">检定有效期至{{ paperDate(data.calibratedUntil) }}。</template>
-          <template v-if="data.calibration === 'lapsed' || data.calibration === 'missing'">现在测得的数值不能作为证据，请先送检。</template>
+          <template v-if="data.calibration === 'lapsed' || data.calibration === 'missing'">当前测得的数值不能作为证据，请先送检。</template>
         </p>
         <ModelGuide :guide="data.guide" :at="`/api/public/equipment/${code}`" />
       </article>

@@ -19,7 +19,7 @@ defineProps<{ question: Question, place: number }>()
       <p v-for="(option, at) in question.options" :key="at">{{ letterOf(at) }}. {{ option }}</p>
     </template>
     <dl>
-      <dt>作答</dt><dd>{{ answerText(question, question.given) || '没有作答' }}</dd>
+      <dt>作答</dt><dd>{{ answerText(question, question.given) || '未作答' }}</dd>
       <template v-if="question.key">
         <dt>{{ question.kind === 'caseAnalysis' ? '参考答案' : '答案' }}</dt><dd>{{ answerText(question, question.key.solution) }}</dd>
         <template v-if="question.key.explanation"><dt>解析</dt><dd>{{ question.key.explanation }}</dd></template>

@@ -16,7 +16,7 @@ const load = useLoad(() => get(`/api/courses/${id}/analysis`))
 const [weakLimit, hardLimit, easyLimit] = [0.2, 0.3, 0.9]
 
 function verdictOf(difficulty: number | null, discrimination: number | null): StateWord {
-  if (difficulty === null || discrimination === null) return { word: '作答太少', tone: 'paused' }
+  if (difficulty === null || discrimination === null) return { word: '作答过少', tone: 'paused' }
   if (discrimination < 0) return { word: '请核对答案', tone: 'bad' }
   if (difficulty > easyLimit) return { word: '偏易', tone: 'near' }
   if (difficulty < hardLimit) return { word: '偏难', tone: 'near' }
@@ -44,11 +44,11 @@ const points = computed(() => {
   <LoadState v-slot="{ data }" :load="load">
     <h1>试题分析：{{ plainText(data.course) }}</h1>
     <p class="hint">
-      依据这门课程已经阅完的答卷，共 {{ data.papers }} 份（<RouterLink :to="`/sittings?courseId=${id}`">全部成绩</RouterLink>）。
-      难度是平均得分率，越大越容易；区分度是总分最高和最低各 27% 的人在这道题上的得分率之差。
+      依据该课程已阅完的答卷，共 {{ data.papers }} 份（<RouterLink :to="`/sittings?courseId=${id}`">全部成绩</RouterLink>）。
+      难度为平均得分率，越大越容易；区分度为总分最高和最低各 27% 的考生在本题上的得分率之差。
     </p>
     <section class="card gap-around">
-      <EmptyState v-if="!measuredRows.length" kind="empty" title="答卷还太少" :detail="`一道题至少有 ${data.least} 人次作答，才计算难度和区分度；人少时这两个数多半是偶然。`" />
+      <EmptyState v-if="!measuredRows.length" kind="empty" title="答卷数量不足" :detail="`每道题至少有 ${data.least} 人次作答，才计算难度和区分度；人数过少时结果不具参考性。`" />
       <svg v-else viewBox="0 0 920 320" role="img" aria-label="各题的难度和区分度，数值见下表">
         <rect :x="x(hardLimit)" :y="y(1)" :width="x(easyLimit) - x(hardLimit)" :height="y(weakLimit) - y(1)" class="fit" />
         <text :x="x(hardLimit) + 8" :y="y(weakLimit) - 8">合适的范围</text>

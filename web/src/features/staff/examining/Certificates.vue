@@ -29,7 +29,7 @@ const certificate = computed(() => [...load.data.value?.own?.certificates ?? []]
         <RouterLink to="/my-file">本人</RouterLink><span><StateTag v-bind="certificateStates[data.own.state]!" /></span>
         <span>证号 {{ certificate.number }}，有效期至 {{ certificate.validTo }}{{ certificate.daysLeft > 0 ? `，还有 ${certificate.daysLeft} 天` : '' }}</span>
       </p>
-      <p v-else class="hint">您没有登记执法证。</p>
+      <p v-else class="hint">您未登记执法证。</p>
       <p v-for="one in data.others" :key="one.id" class="line">
         <RouterLink :to="`/people/${one.id}`">{{ plainText(one.name) }}</RouterLink><span><StateTag v-bind="certificateStates[one.state]!" /></span>
         <span>{{ plainText(one.organisation) }}，有效期至 {{ one.validTo }}</span>

@@ -42,14 +42,14 @@ async function openDialog() {
 const half = { half: true }
 const fitFields = (filled: FormValues): FieldOverrides => ({
   courseId: props.session ? null : { choices: courses.value, onChange: () => void proposeExam(filled) },
-  parts: { hint: `每位考生各抽一份，满分 ${sumPoints(filled)} 分。` }, passScore: half, minutes: half, opensAt: half, closesAt: half,
+  parts: { hint: `每位考生各抽取一份试卷，满分 ${sumPoints(filled)} 分。` }, passScore: half, minutes: half, opensAt: half, closesAt: half,
 })
 const openExam = (answer: unknown) => router.push(`/exams/${(answer as Schemas['SetExamPublished']).id}`)
 </script>
 
 <template>
   <el-button :type="session ? 'default' : 'primary'" @click="openDialog">发布考试</el-button>
-  <RequestForm v-model:open="open" path="/api/exams" title="发布考试" verb="发布" :next="session ? '到场的学员会在待办里看到。' : '本辖区所有人员都会在待办里看到。'"
+  <RequestForm v-model:open="open" path="/api/exams" title="发布考试" verb="发布" :next="session ? '到场学员将收到待办。' : '本辖区所有人员均将收到待办。'"
     :initial="initial" :overrides="fitFields" :extra-body="session && { courseId: session.courseId, sessionId: session.id }" @done="openExam">
     <template #parts="{ id, values }">
       <p v-for="(part, at) in partsOf(values)" :key="part.kind" class="part">

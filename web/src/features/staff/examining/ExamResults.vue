@@ -27,7 +27,7 @@ const maxCount = computed(() => Math.max(1, ...data.value?.tenths.map(tenth => t
         </p>
         <span class="pass" :style="{ left: `${exam.passScore / exam.fullScore * 100}%` }" />
       </div>
-      <figcaption class="hint">各分数段的人数；虚线是合格线 {{ exam.passScore }} 分。</figcaption>
+      <figcaption class="hint">各分数段的人数；虚线为合格线 {{ exam.passScore }} 分。</figcaption>
     </figure>
   </template>
 </template>

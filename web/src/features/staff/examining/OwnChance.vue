@@ -24,7 +24,7 @@ watch(ownStatus, now => {
 onScopeDispose(() => clearTimeout(timer))
 
 async function beginExam() {
-  if (!await confirmAction(`“${props.exam.title}”开始后即计时，中途离开不停表，只能考一次。`, '开始答题')) return
+  if (!await confirmAction(`“${props.exam.title}”开始后即计时，中途离开不暂停计时，仅可参加一次。`, '开始答题')) return
   const sitting = await perform(() => call('POST', `/api/exams/${props.exam.id}/sit`))
   await (sitting ? router.push(`/sittings/${sitting.id}/paper`) : reload())
 }
@@ -39,7 +39,7 @@ async function beginExam() {
     <span v-else-if="ownStatus.barred">{{ ownStatus.barred }}</span>
     <template v-else>
       <el-button type="primary" size="large" @click="beginExam">参加考试</el-button>
-      <span>每答一题随即保存，时间到自动交卷。</span>
+      <span>每答一题自动保存，时间到自动交卷。</span>
     </template>
   </div>
 </template>

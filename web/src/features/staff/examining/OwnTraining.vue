@@ -20,8 +20,8 @@ useLive('training-sessions', () => void load.reload())
     <PageTitle />
     <Certificates />
     <section class="card">
-      <h2 class="gap-below">要参加的考试</h2>
-      <p v-if="!data.exams.length" class="hint">现在没有要参加的考试。</p>
+      <h2 class="gap-below">待参加的考试</h2>
+      <p v-if="!data.exams.length" class="hint">暂无待参加的考试。</p>
       <p v-for="exam in data.exams" :key="exam.id" class="line">
         <RouterLink :to="`/exams/${exam.id}`">{{ plainText(exam.title) }}</RouterLink>
         <span>{{ stretchText(exam.opensAt, exam.closesAt) }}，答题 {{ exam.minutes }} 分钟</span>

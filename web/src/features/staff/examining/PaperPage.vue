@@ -30,8 +30,8 @@ useEventListener(document, 'visibilitychange', reloadIfWriting)
         <RouterLink :to="`/exams/${data.sitting.examId}`" class="no-print">返回考试</RouterLink>
         <h1 class="gap-around">{{ plainText(data.sitting.examTitle) }}：{{ plainText(data.sitting.name) }}的答卷</h1>
         <p class="gap-around"><SittingResult :sitting="data.sitting" /></p>
-        <p v-if="data.sitting.state === 'marking'" class="gap-around">已经交卷。案例分析题阅卷后，成绩在“证件与培训”里。</p>
-        <p v-if="!data.questions[0]?.key" class="hint gap-around">这门课程的考试（包括您要参加的补考）结束后，这里显示答案和各题得分。</p>
+        <p v-if="data.sitting.state === 'marking'" class="gap-around">已交卷。案例分析题阅卷后，可在“证件与培训”中查看成绩。</p>
+        <p v-if="!data.questions[0]?.key" class="hint gap-around">该课程的考试（包括您待参加的补考）结束后，在此显示答案和各题得分。</p>
         <AnsweredQuestion v-for="(question, place) in data.questions" :key="place" :question="question" :place="place" />
       </div>
     </LoadState>

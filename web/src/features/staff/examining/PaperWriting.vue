@@ -39,8 +39,8 @@ const goTo = (place: number) => document.getElementById(`question-${place}`)?.sc
 async function handIn() {
   // A phone has no room for the answer sheet, so the message lists the unanswered questions.
   const unanswered = given.flatMap((text, place) => (text.trim() ? [] : [place + 1]))
-  const missing = unanswered.length ? `还有 ${unanswered.length} 道题没有作答：第 ${unanswered.slice(0, 10).join('、')} 题${unanswered.length > 10 ? '等' : ''}。` : ''
-  if (!await confirmAction(`${missing}交卷后不能再改。`, '交卷')) return
+  const missing = unanswered.length ? `还有 ${unanswered.length} 道题未作答：第 ${unanswered.slice(0, 10).join('、')} 题${unanswered.length > 10 ? '等' : ''}。` : ''
+  if (!await confirmAction(`${missing}交卷后无法修改。`, '交卷')) return
   await send()
   if (unsent.value && !isOver.value) return showProblem(problem.value)
   await perform(() => call('POST', `/api/sittings/${id}/hand-in`, { version: props.paper.version }))
@@ -69,12 +69,12 @@ async function handIn() {
     </div>
     <aside class="card" aria-label="答题卡">
       <p class="clock" :class="{ near: secondsLeft < 300 }" role="timer"><span class="hint">剩余</span> {{ clock }}</p>
-      <p v-if="isOver" role="status">答题结束，正在按已保存的作答交卷，可以关闭本页。{{ unsent ? `有 ${unsent} 道题的改动没有来得及保存。` : '' }}</p>
+      <p v-if="isOver" role="status">答题结束，正在按已保存的作答交卷，可关闭本页。{{ unsent ? `有 ${unsent} 道题的改动未能及时保存。` : '' }}</p>
       <p v-else-if="problem" class="trouble" role="alert">
         {{ problem.title }}：{{ unsent }} 道题暂存在本机，恢复后自动补传。
         <a v-if="problem.status === 401" :href="`/sign-in?then=/sittings/${id}/paper`">重新登录</a>
       </p>
-      <p v-else class="hint">已答 {{ answeredCount }} / {{ given.length }} 题，{{ unsent ? '正在保存' : '都已保存' }}</p>
+      <p v-else class="hint">已答 {{ answeredCount }} / {{ given.length }} 题，{{ unsent ? '正在保存' : '均已保存' }}</p>
       <div class="sheet">
         <button v-for="(text, place) in given" :key="place" type="button" :class="{ done: text.trim() }"
           :aria-label="`第${place + 1}题，${text.trim() ? '已答' : '未答'}`" @click="goTo(place)">

@@ -16,7 +16,7 @@ useLive('sittings', () => void load.reload())
 
 <template>
   <LoadState v-slot="{ data: { results, runs } }" :load="load">
-    <p v-if="!results" class="hint">成绩只给本人、管理档案和组织培训的人员看。</p>
+    <p v-if="!results" class="hint">成绩仅本人、档案管理人员和培训组织人员可查看。</p>
     <template v-else>
       <p v-for="one in results" :key="one.id" class="line">
         <span>{{ dayText(one.begunAt) }}</span><RouterLink :to="`/exams/${one.examId}`">{{ plainText(one.examTitle) }}</RouterLink>

@@ -34,7 +34,7 @@ defineExpose({
 </script>
 
 <template>
-  <ActionDialog v-model="model" v-model:open="open" :title="model.id ? '修改试题' : '录入试题'" verb="保存" :next="model.id ? '已经抽出的试卷不变。' : undefined" :save="save">
+  <ActionDialog v-model="model" v-model:open="open" :title="model.id ? '修改试题' : '录入试题'" verb="保存" :next="model.id ? '已抽出的试卷不变。' : undefined" :save="save">
     <template v-if="!model.id">
       <FormField v-slot="{ id }" field="courseId" label="课程" required>
         <el-select :id="id" v-model="model.courseId" filterable placeholder="请选择" :options="optionsOf(courses)" />
@@ -46,7 +46,7 @@ defineExpose({
       </FormField>
     </template>
     <FormField v-slot="{ id }" field="stem" label="题干" required><el-input :id="id" v-model="model.stem" type="textarea" :rows="3" /></FormField>
-    <FormField v-if="isChoice" v-slot="{ id }" field="options" label="选项" hint="用不到的选项空着。" required>
+    <FormField v-if="isChoice" v-slot="{ id }" field="options" label="选项" hint="不使用的选项请留空。" required>
       <el-input v-for="(_, at) in model.options" :id="at ? undefined : id" :key="at" v-model="model.options[at]" class="option"
         :aria-label="`选项${letterOf(at)}`">
         <template #prepend>{{ letterOf(at) }}</template>
@@ -62,7 +62,7 @@ defineExpose({
       <el-radio-group v-else-if="model.kind === 'judgement'" :id="id" v-model="model.solution" aria-label="答案">
         <el-radio value="A">正确</el-radio><el-radio value="B">错误</el-radio>
       </el-radio-group>
-      <el-input v-else :id="id" v-model="model.solution" type="textarea" :rows="3" placeholder="要点和各自的分量，阅卷人据此给分" />
+      <el-input v-else :id="id" v-model="model.solution" type="textarea" :rows="3" placeholder="要点和各自的分值，阅卷人据此给分" />
     </FormField>
     <FormField v-slot="{ id }" field="explanation" label="解析" hint="考试结束后给考生看。">
       <el-input :id="id" v-model="model.explanation" type="textarea" :rows="2" />

@@ -16,7 +16,7 @@ const optionsText = (row: Row) => row.options.map((option, at) => `${letterOf(at
 const chosenCourseId = () => String(router.currentRoute.value.query.courseId ?? '')
 
 async function remove(row: Row, reload: () => Promise<void>) {
-  if (!await confirmAction(`从题库删除“${row.stem.slice(0, 40)}”？已经考过的答卷不变。`, '删除')) return
+  if (!await confirmAction(`从题库删除“${row.stem.slice(0, 40)}”？已考过的答卷不变。`, '删除')) return
   await perform(() => call('DELETE', `/api/exam-questions/${row.id}`), '已删除')
   await reload()
 }
@@ -25,7 +25,7 @@ async function remove(row: Row, reload: () => Promise<void>) {
 <template>
   <ListPage name="exam-questions" path="/api/exam-questions" :by-division="false" search-for="题干"
     :looks="{ options: { text: optionsText }, solution: { text: row => answerText(row, row.solution) } }"
-    :empty="{ title: '题库暂无试题', detail: '每门课程有自己的题库。先开设课程，再逐题录入，或者导入现成的 Excel 表。' }" @open="row => form?.correct(row)">
+    :empty="{ title: '题库暂无试题', detail: '每门课程有独立题库。请先开设课程，再逐题录入，或导入现成的 Excel 表。' }" @open="row => form?.correct(row)">
     <template #filters="{ filter }">
       <el-select v-model="filter.courseId" clearable filterable placeholder="课程" aria-label="课程" :options="optionsOf(courses)" />
       <RouterLink v-if="filter.courseId" :to="`/courses/${filter.courseId}/analysis`">试题分析</RouterLink>

@@ -47,11 +47,11 @@ const save = () =>
         <RouterLink :to="`/exams/${thing.examId}`">考试</RouterLink>
         <RouterLink v-if="thing.state === 'marking' || paper" :to="`/sittings?examId=${thing.examId}&state=marking`">待阅卷的答卷</RouterLink>
         <el-button v-if="thing.state !== 'writing' && !paper && !isWithheld" link type="primary" @click="loadPaper">查看作答</el-button>
-        <span v-if="isWithheld" class="hint">作答只给组织考试的单位看，正在参加这门课程考试的人除外。</span>
+        <span v-if="isWithheld" class="hint">作答内容仅组织考试的单位可查看，正在参加该课程考试的人员除外。</span>
       </p>
       <AnsweredQuestion v-for="(question, place) in questions" :key="place" :question="question" :place="place" />
     </WorkflowPage>
-    <ActionDialog v-model="marks" v-model:open="isMarkOpen" title="阅卷" verb="提交评分" next="提交后出成绩，合格的随即发证；再改须写明理由。" wide :save="save" :check="check"
+    <ActionDialog v-model="marks" v-model:open="isMarkOpen" title="阅卷" verb="提交评分" next="提交后生成成绩，合格者随即发证；再次修改须填写理由。" wide :save="save" :check="check"
       @done="page?.reload(); loadPaper()">
       <template v-for="mark in marks" :key="mark.place">
         <AnsweredQuestion :question="questions[mark.place]!" :place="mark.place" />

@@ -41,7 +41,7 @@ const facts = (one: Expert) => [
       </template>
       <template v-if="sessions">
         <h3 class="subheading">授课记录</h3>
-        <p v-if="!sessions.length" class="hint">尚未授过课。</p>
+        <p v-if="!sessions.length" class="hint">暂无授课记录。</p>
         <p v-for="one in sessions" :key="one.id" class="line">
           <span>{{ dayText(one.startsAt) }}</span><RouterLink :to="`/training-sessions/${one.id}`">{{ plainText(one.title) }}</RouterLink>
           <StateTag v-bind="words.TrainingSessionState[one.state]" />

@@ -17,7 +17,7 @@ useLive('experts', () => void reload())
 <template>
   <ListPage name="experts" path="/api/experts" search-for="姓名、单位、专长" :by-division="false" :row-path="row => `/experts/${row.id}`"
     :shows="['name', 'unit', 'outside', 'jobTitle', 'roles', 'fields', 'gradeName', 'invited', 'opinions', 'state']"
-    :empty="{ title: '专家库暂无专家', detail: '负责人把业务能手、外聘专家和律师入库后，承办人可以在案件和任务里邀请他们。' }">
+    :empty="{ title: '专家库暂无专家', detail: '负责人将业务能手、外聘专家和律师入库后，承办人可在案件和任务中发出邀请。' }">
     <template #filters="{ filter }">
       <el-select v-model="filter.grade" clearable placeholder="梯队" aria-label="梯队">
         <el-option v-for="grade in ladder?.grades" :key="grade.code" :value="grade.code" :label="grade.people.title" />

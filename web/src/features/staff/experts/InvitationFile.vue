@@ -19,7 +19,7 @@ const inArea = (division: string) => division.startsWith((session.post?.division
       ['邀请人', one.inviterName], ['希望答复', dateText(one.dueAt)]]">
     <p v-if="inArea(thing.division)" class="ways in-row-wide gap-above">
       <RouterLink :to="thing.matterPath">打开{{ thing.matterPath.startsWith('/cases') ? '案件' : '任务' }}</RouterLink>
-      <RouterLink :to="`/expert-invitations?expertId=${thing.expertId}`">这位专家的咨询记录</RouterLink>
+      <RouterLink :to="`/expert-invitations?expertId=${thing.expertId}`">该专家的咨询记录</RouterLink>
     </p>
     <h3 class="subheading">咨询的问题</h3>
     <p class="text written">{{ thing.question }}</p>

@@ -14,7 +14,7 @@ const unplayable = reactive(new Set<string>())
       :aria-label="file.name" @error="unplayable.add(file.id)" />
     <img v-else-if="['image/jpeg', 'image/png'].includes(file.type)" :src="`${at}/files/${file.id}`" :alt="file.name">
     <a :href="`${at}/files/${file.id}`" :download="file.name">{{ plainText(file.name) }}（{{ sizeText(file.size) }}）</a>
-    <span v-if="unplayable.has(file.id)" class="hint">这个浏览器放不了，请下载后用播放器打开。</span>
+    <span v-if="unplayable.has(file.id)" class="hint">当前浏览器无法播放，请下载后用播放器打开。</span>
   </div>
 </template>
 

@@ -26,7 +26,7 @@ const editedItem = shallowRef<Item>()
 const isFormOpen = ref(false)
 const openForm = (item?: Item) => { [editedItem.value, isFormOpen.value] = [item, true] }
 async function remove(item: Item, close: () => void) {
-  if (!await confirmAction(`删除《${item.title}》后不能恢复。`, '删除')) return
+  if (!await confirmAction(`删除《${item.title}》后无法恢复。`, '删除')) return
   await perform(() => call('DELETE', `/api/equipment-library/${item.id}`), '已删除')
   close()
 }
@@ -34,7 +34,7 @@ async function remove(item: Item, close: () => void) {
 
 <template>
   <ListPage name="equipment-library" path="/api/equipment-library" :by-division="false" search-for="标题、内容、装备、行业"
-    :row-title="item => item.title" :empty="{ title: '暂无资料', detail: '微讲堂、使用案例和检测教材放在这里，按装备和行业查找。由装备管理员收录。' }">
+    :row-title="item => item.title" :empty="{ title: '暂无资料', detail: '微讲堂、使用案例和检测教材在此收录，可按装备和行业查找。由装备管理员收录。' }">
     <template #filters="{ filter }">
       <ChoiceSelect v-model="filter.kind" label="装备种类" :choices="kinds" />
       <ChoiceSelect v-model="filter.industry" label="行业" :choices="groups" />

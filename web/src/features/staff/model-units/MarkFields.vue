@@ -18,8 +18,8 @@ function fillRest() {
 
 <template>
   <p class="hint">
-    系统算得出的项目已填入建议分，可以修改。
-    <button type="button" class="as-link" @click="fillRest">{{ reviewing ? '空着的照自评分填入' : '空着的按满分填入' }}</button>
+    系统可计算的项目已填入建议分，可修改。
+    <button type="button" class="as-link" @click="fillRest">{{ reviewing ? '空白项按自评分填入' : '空白项按满分填入' }}</button>
   </p>
   <div v-for="line in lines" :key="line.item.code" class="item">
     <FormField v-slot="{ id }" :field="line.item.code" :label="`${line.item.name}（${line.item.worth}分${line.item.key ? '，关键项' : ''}）`" :hint="line.item.how">
@@ -35,7 +35,7 @@ function fillRest() {
       </p>
     </div>
   </div>
-  <p role="status">合计 <b>{{ sum }}</b> 分；{{ passPoints }} 分以上并且关键项都有得分，才能认定。</p>
+  <p role="status">合计 <b>{{ sum }}</b> 分；{{ passPoints }} 分以上且关键项均有得分，方可认定。</p>
 </template>
 
 <style scoped>

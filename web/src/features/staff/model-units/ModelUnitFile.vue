@@ -33,7 +33,7 @@ const onScored = () => Promise.all([reload(), page.value?.reload()])
 <template>
   <WorkflowPage ref="page" v-slot="{ thing }" :path="`/api/model-units/${id}`" topic="model-units" :title="review => review.organisationName"
     :subtitle="() => '执法机构规范化建设示范单位申报'" :state="review => words.ModelUnitState[review.state]"
-    :looks="{ accept: { confirm: '认定后从今天起计为示范单位。' }, takeBack: { confirm: '撤回后要重新申报。' }, withdraw: { danger: true } }"
+    :looks="{ accept: { confirm: '认定后自今日起计为示范单位。' }, takeBack: { confirm: '撤回后须重新申报。' }, withdraw: { danger: true } }"
     :facts="review => [
       ['自评', `${review.ownPoints} 分`], ['评审', review.points === null ? '未评审' : `${review.points} 分（${review.reviewerName}）`],
       ['认定分数线', `${review.passPoints} 分`], ['申报日期', dateText(review.appliedAt)], ['认定日期', review.acceptedOn], ['撤销日期', review.withdrawnOn],
@@ -62,6 +62,6 @@ const onScored = () => Promise.all([reload(), page.value?.reload()])
   </WorkflowPage>
   <ActionDialog v-if="sheet" v-model="marks" v-model:open="isScoreOpen" wide :title="`评审：${sheet.organisationName}`" verb="提交评审" next="交局领导认定。" :save="save"
     :check="now => unscored(lines, now)" @done="onScored">
-    <MarkFields v-model="marks" :lines="lines" :pass-points="sheet.passPoints" note-word="扣分或者高于建议分的理由" />
+    <MarkFields v-model="marks" :lines="lines" :pass-points="sheet.passPoints" note-word="扣分或高于建议分的理由" />
   </ActionDialog>
 </template>

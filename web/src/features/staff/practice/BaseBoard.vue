@@ -29,7 +29,7 @@ const lookOf = (free: number | null, seats: number) => (free === null ? 'past' :
   <LoadState v-slot="{ data }" :load="load">
     <header>
       <PageTitle />
-      <p class="hint">{{ networkSummary }}。格子里是剩余名额，单位负责人点格子预约。</p>
+      <p class="hint">{{ networkSummary }}。格内为剩余名额，单位负责人可点击预约。</p>
       <RouterLink to="/base-bookings">预约记录</RouterLink>
       <span>
         <el-button :disabled="fortnightOffset === 0" @click="fortnightOffset--">前两周</el-button><el-button :disabled="fortnightOffset >= 25"
@@ -37,7 +37,7 @@ const lookOf = (free: number | null, seats: number) => (free === null ? 'past' :
       </span>
       <RequestButton path="/api/training-bases" word="登记基地" permission="runTraining" @done="load.reload()" />
     </header>
-    <EmptyState v-if="!data.length" kind="empty" title="暂无实训基地" detail="组织培训的单位登记综合基地、自动监控基地和企业基地后，各单位就可以在这里预约。" />
+    <EmptyState v-if="!data.length" kind="empty" title="暂无实训基地" detail="组织培训的单位登记综合基地、自动监控基地和企业基地后，各单位即可在此预约。" />
     <section v-for="{ base, bookable, days } in data" :key="base.id" class="card gap-above" :aria-label="base.name">
       <div class="about">
         <h2><RouterLink :to="`/training-bases/${base.id}`">{{ plainText(base.name) }}</RouterLink></h2>
@@ -58,7 +58,7 @@ const lookOf = (free: number | null, seats: number) => (free === null ? 'past' :
         </div>
       </div>
     </section>
-    <RequestForm v-if="chosenSlot" v-model:open="isBookOpen" path="/api/base-bookings" :title="`预约${chosenSlot.base.name}`" verb="预约" next="名额够的，随即预约成功。"
+    <RequestForm v-if="chosenSlot" v-model:open="isBookOpen" path="/api/base-bookings" :title="`预约${chosenSlot.base.name}`" verb="预约" next="如名额充足，即时预约成功。"
       :initial="{ day: chosenSlot.day, part: chosenSlot.part }" :extra-body="{ baseId: chosenSlot.base.id }" @done="showSuccess('已预约'); load.reload()" />
   </LoadState>
 </template>

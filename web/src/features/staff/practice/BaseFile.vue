@@ -13,7 +13,7 @@ const id = usePage().param('id')
     <p class="ways in-row-wide gap-above">
       <RouterLink to="/training-bases">剩余名额</RouterLink>
       <RouterLink :to="{ path: '/base-bookings', query: { q: thing.name } }">预约记录</RouterLink>
-      <RouterLink :to="`/scene-runs?base=${id}`">在这里的实训成绩</RouterLink>
+      <RouterLink :to="`/scene-runs?base=${id}`">在此的实训成绩</RouterLink>
     </p>
   </WorkflowPage>
 </template>

@@ -4,5 +4,5 @@ import ListPage from '@/ui/ListPage.vue'
 
 <template>
   <ListPage name="base-bookings" path="/api/base-bookings" search-for="基地、单位" :row-path="row => `/base-bookings/${row.id}`"
-    :empty="{ title: '暂无预约', detail: '单位负责人在“实训基地”里点一个有名额的格子，就可以预约。', from: '/training-bases' }" />
+    :empty="{ title: '暂无预约', detail: '单位负责人在“实训基地”中点击有名额的时段即可预约。', from: '/training-bases' }" />
 </template>

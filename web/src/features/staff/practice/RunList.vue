@@ -12,7 +12,7 @@ import MeanBars from './MeanBars.vue'
 import { clockText } from './pins'
 
 const states: StateTab[] = [...tabsOf(words.SceneRunState), { key: 'counted', word: '计入成绩', across: true }]
-const filterLabels = { person: '只看一位学员', base: '只看一个基地', scene: '只看一个场景' }
+const filterLabels = { person: '按学员筛选', base: '按基地筛选', scene: '按场景筛选' }
 const divisions = useDivisions()
 const { data: ownFile } = useLoad(() => get('/api/staff-files/mine'))
 const { data: means, reload } = useLoad(() => get('/api/scene-runs/scores', { division: divisions.scope.division }))
@@ -23,7 +23,7 @@ watch(() => divisions.scope.division, () => void reload())
 <template>
   <ListPage name="scene-runs" path="/api/scene-runs" :states="states" search-for="学员、单位、场景、基地"
     :looks="{ seconds: { label: '用时', kind: 'text', text: row => (row.seconds === null ? null : clockText(row.seconds)) } }"
-    :empty="{ title: '暂无实训成绩', detail: '在“模拟实训”中完成一个场景，成绩就会出现在这里。', from: '/scenes' }">
+    :empty="{ title: '暂无实训成绩', detail: '在“模拟实训”中完成场景后，成绩在此显示。', from: '/scenes' }">
     <template #filters="{ filter }">
       <template v-for="(word, key) in filterLabels" :key="key"><el-tag v-if="filter[key]" closable
         @close="filter[key] = undefined">{{ word }}</el-tag></template>

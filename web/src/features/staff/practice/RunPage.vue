@@ -30,7 +30,7 @@ const foundCount = computed(() => run.value?.spots.filter(one => one.kind === 'f
 
 const lookOf = (one: Spot): Pin['look'] => (one.key ? (one.given === one.key.solution ? 'right' : 'wrong') : one.given === null ? 'open' : 'answered')
 const pins = computed(() => (run.value?.spots ?? []).map(one => ({ ...one, look: lookOf(one) })))
-const statusWord = (one: Spot) => (!one.found ? '没找到' : one.given === null ? '未答' : { open: '', answered: '已答', right: '答对', wrong: '答错' }[lookOf(one)])
+const statusWord = (one: Spot) => (!one.found ? '未找到' : one.given === null ? '未答' : { open: '', answered: '已答', right: '答对', wrong: '答错' }[lookOf(one)])
 
 // Steps are sent one at a time, because each needs the version that the previous step returned.
 let stepQueue = Promise.resolve()
@@ -51,9 +51,9 @@ async function sendPoint(at: Schemas['ScenePoint']) {
   chosenPlace.value = run.value!.spots.find(one => !known.has(one.place))?.place ?? chosenPlace.value
 }
 async function confirmFinish() {
-  const unfinished = [[run.value!.faults - foundCount.value, '处问题没有找到'], [run.value!.spots.filter(one => one.given === null).length, '道题没有答']] as const
+  const unfinished = [[run.value!.faults - foundCount.value, '处问题未找到'], [run.value!.spots.filter(one => one.given === null).length, '道题未作答']] as const
   const warning = unfinished.filter(([count]) => count).map(([count, what]) => `还有${count}${what}`).join('，')
-  if (!warning || await confirmAction(`${warning}。结束后不能再改。`, '结束')) await finish()
+  if (!warning || await confirmAction(`${warning}。结束后无法修改。`, '结束')) await finish()
 }
 
 // The server says how long is left; this machine's clock only counts down from there.
@@ -79,7 +79,7 @@ useIntervalFn(() => {
         <RouterLink to="/scenes">其他场景</RouterLink>
       </template>
       <template v-else>
-        <p class="figure"><span>还能点错</span><b aria-live="polite">{{ data.missesLeft }} 次</b></p>
+        <p class="figure"><span>剩余误点次数</span><b aria-live="polite">{{ data.missesLeft }} 次</b></p>
         <p class="figure" :class="{ short: secondsLeft < 60 }"><span>剩余时间</span><b>{{ clockText(secondsLeft) }}</b></p>
         <el-button type="primary" @click="confirmFinish">结束实训</el-button>
       </template>
@@ -97,8 +97,8 @@ useIntervalFn(() => {
           </button>
           <p v-if="spot.key?.explanation" class="why">{{ spot.key.explanation }}</p>
         </template>
-        <p v-else-if="isOver">点图上的编号，或者下面的任何一项，查看答案和解析。</p>
-        <p v-else>点带编号的位置答题。图中还藏着 {{ data.faults }} 处问题，没有标出：看到了就点它。对错在结束后公布。</p>
+        <p v-else-if="isOver">点击图上的编号或下方任一项，查看答案和解析。</p>
+        <p v-else>点击带编号的位置答题。图中另有 {{ data.faults }} 处未标出的问题，发现后请点击。答案在结束后公布。</p>
       </aside>
     </div>
     <ol class="card">

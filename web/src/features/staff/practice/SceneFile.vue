@@ -42,10 +42,10 @@ async function placeSpot(at: Schemas['ScenePoint'], aspectRatio: number) {
   edit(spots.value.length, { at, width: 0.12, height, kind: 'process', name: '', question: '', options: ['', '', ''], solution: -1, explanation: '' })
 }
 async function removeSpot(at: number) {
-  if (await confirmAction(`删除热点“${spots.value[at]!.name}”和它的题目？`, '删除')) await perform(() => saveSpots(spots.value.filter((_, each) => each !== at)))
+  if (await confirmAction(`删除热点“${spots.value[at]!.name}”及其题目？`, '删除')) await perform(() => saveSpots(spots.value.filter((_, each) => each !== at)))
 }
 async function removePicture(picture: string) {
-  if (await confirmAction('去掉这张照片和它上面的热点？', '去掉'))
+  if (await confirmAction('删除该照片及其热点？', '移除'))
     await perform(() => saveSpots(spots.value.filter(spot => spot.at.picture !== picture), load.data.value!.pictures.filter(each => each !== picture)))
 }
 </script>
@@ -57,13 +57,13 @@ async function removePicture(picture: string) {
       :facts="one => [['限时', `${one.minutes} 分钟`], ['情景', one.brief]]" :initial="({ title, brief, minutes }) => ({ title, brief, minutes })">
       <LoadState v-slot="{ data }" :load="load">
         <p class="muted gap-around" role="status">
-          {{ thing.state !== 'draft' ? '已经发布；要修改，请先撤回为草稿。'
-            : movingIndex === undefined ? '在照片上点一下，就在那里添加一个热点。' : `请在照片上点出第${movingIndex + 1}个热点的新位置。` }}
+          {{ thing.state !== 'draft' ? '已发布；如需修改，请先撤回为草稿。'
+            : movingIndex === undefined ? '点击照片即可在相应位置添加热点。' : `请在照片上点选第${movingIndex + 1}个热点的新位置。` }}
         </p>
         <SpotPicture v-slot="{ picture }" :at="`/api/scenes/${id}`" :pictures="data.pictures" :pins="pins" :chosen="movingIndex"
           :aiming="thing.state === 'draft'"
           @point="placeSpot" @choose="at => thing.state === 'draft' && edit(at)">
-          <button v-if="thing.state === 'draft' && data.pictures.length > 1" type="button" class="as-link" @click="removePicture(picture)">去掉这张照片</button>
+          <button v-if="thing.state === 'draft' && data.pictures.length > 1" type="button" class="as-link" @click="removePicture(picture)">删除该照片</button>
         </SpotPicture>
         <p v-for="(spot, at) in spots" :key="at" class="line">
           <StateTag v-bind="words.HotSpotKind[spot.kind]" />

@@ -27,11 +27,11 @@ async function startRun(sceneId: string) {
   <LoadState v-slot="{ data }" :load="load">
     <header>
       <PageTitle />
-      <p class="hint">在图上找问题、答题。每个场景第一次的得分计入成绩，之后可以反复练习。</p>
-      <el-select v-if="data.places.length" v-model="bookingId" clearable placeholder="在基地实训的，请选择基地" aria-label="所在的基地">
+      <p class="hint">在图上找问题、答题。每个场景首次的得分计入成绩，此后可反复练习。</p>
+      <el-select v-if="data.places.length" v-model="bookingId" clearable placeholder="如在基地实训，请选择基地" aria-label="所在的基地">
         <el-option v-for="one in data.places" :key="one.bookingId" :value="one.bookingId" :label="plainText(`${one.baseName}（${one.unit}）`)" />
       </el-select>
-      <RequestButton path="/api/scenes" word="用照片制作场景" permission="runTraining" next="下一步在照片上点出热点。" :initial="() => ({ minutes: 15 })"
+      <RequestButton path="/api/scenes" word="用照片制作场景" permission="runTraining" next="下一步在照片上点选热点。" :initial="() => ({ minutes: 15 })"
         @done="made => router.push(`/scenes/${(made as { id: string }).id}`)" />
     </header>
     <div class="shelf">
@@ -41,15 +41,15 @@ async function startRun(sceneId: string) {
         <p class="hint">{{ card.spots }} 个点位 · {{ card.faults }} 处隐藏问题 · {{ scene.minutes }} 分钟 · {{ plainText(scene.maker) }}</p>
         <footer>
           <span v-if="card.firstScore === null" class="hint">暂无成绩</span>
-          <span v-else>首次 <b>{{ card.firstScore }}</b> 分，最好 <b>{{ card.bestScore }}</b> 分</span>
+          <span v-else>首次 <b>{{ card.firstScore }}</b> 分，最高 <b>{{ card.bestScore }}</b> 分</span>
           <RouterLink v-if="card.kept" :to="`/scenes/${scene.id}`">编辑</RouterLink>
           <el-button v-if="scene.state === 'published'" type="primary" plain @click="startRun(scene.id)">
-            {{ card.playing ? '继续' : card.firstScore === null ? '开始' : '再练' }}
+            {{ card.playing ? '继续' : card.firstScore === null ? '开始' : '再次练习' }}
           </el-button>
         </footer>
       </article>
     </div>
-    <p class="hint">标有“清鉴项目自编”的场景是教学示例：企业是虚构的，题目没有经过主管部门审定，不能作为执法依据。</p>
+    <p class="hint">标有“清鉴项目自编”的场景是教学示例：企业均为虚构，题目未经主管部门审定，不能作为执法依据。</p>
   </LoadState>
 </template>
 

@@ -43,7 +43,7 @@ function onClick(event: MouseEvent) {
   <div class="spot-picture">
     <div class="window">
       <div class="frame">
-        <img ref="image" :src="`${at}/pictures/${picture}`" :alt="aiming ? '场景图：点击，或者用方向键移动后按回车' : '场景图'" :class="{ aiming }" draggable="false"
+        <img ref="image" :src="`${at}/pictures/${picture}`" :alt="aiming ? '场景图：点击，或用方向键移动后按回车' : '场景图'" :class="{ aiming }" draggable="false"
           :tabindex="aiming ? 0 : undefined" @click="onClick" @keydown.enter="emitPoint" @keydown.left.prevent="move(-1, 0)" @keydown.right.prevent="move(1, 0)"
           @keydown.up.prevent="move(0, -1)" @keydown.down.prevent="move(0, 1)">
         <i class="sight" :style="styleAt(crosshair)" />

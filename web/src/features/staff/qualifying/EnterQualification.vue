@@ -9,6 +9,6 @@ const fieldOverrides = async () => ({ personId: props.person ? null : amongPeopl
 </script>
 
 <template>
-  <KeeperButton path="/api/qualifications" word="登记资格" next="派发任务时按它核对。" :overrides="fieldOverrides" :extra-body="person ? { personId: person } : undefined"
+  <KeeperButton path="/api/qualifications" word="登记资格" next="派发任务时据此核对。" :overrides="fieldOverrides" :extra-body="person ? { personId: person } : undefined"
     :look="person ? undefined : 'primary'" />
 </template>

@@ -23,7 +23,7 @@ useLive('people', () => void load.reload())
 
 function trainingStatus(rows: readonly RowOf<'/api/qualifications'>[]) {
   const last = rows.filter(row => row.kind === 'postTraining' && !['renewed', 'withdrawn'].includes(row.state)).pop()
-  return !last ? { tag: { word: '未登记' }, says: '请补登。首次领证满5年，或者本单位过半人员登记以后，没有记录的不能派出。' }
+  return !last ? { tag: { word: '未登记' }, says: '请补登。首次领证满5年，或本单位过半人员登记后，无记录的人员不能派出。' }
     : { tag: words.QualificationStanding[last.state], says: last.state === 'expired' ? `${last.lastDay} 到期，请尽快安排复训。` : `最迟 ${last.lastDay} 复训。` }
 }
 </script>
@@ -49,7 +49,7 @@ function trainingStatus(rows: readonly RowOf<'/api/qualifications'>[]) {
         </TableColumn>
         <TableColumn v-if="mayEdit" v-slot="{ row }" :of="data" label="操作" width="56" class-name="no-print">
           <KeeperButton v-if="!row.withdrawnFor" :path="`/api/qualifications/${row.id}/withdraw`" word="撤销" :title="`撤销资格：${row.title}`" look="link"
-            next="撤销后不能恢复。" :extra-body="{ version: row.version }" @done="load.reload" />
+            next="撤销后无法恢复。" :extra-body="{ version: row.version }" @done="load.reload" />
         </TableColumn>
       </el-table>
     </template>

@@ -26,7 +26,7 @@ const addressOf = (file: { id: string }) => `/api/courses/${id}/material/${file.
       </template>
     </p>
     <h3>资料和视频</h3>
-    <p v-if="!thing.material.length" class="hint">这门课程尚未上传资料。</p>
+    <p v-if="!thing.material.length" class="hint">该课程尚未上传资料。</p>
     <ul class="in-column-close unmarked gap-above">
       <li v-for="file in thing.material" :key="file.id">
         <a :href="addressOf(file)" target="_blank" rel="noopener">{{ plainText(file.name) }}</a> <span class="hint">{{ sizeText(file.size) }}</span>

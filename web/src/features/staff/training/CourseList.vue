@@ -12,7 +12,7 @@ const [session, router, devices, isCreateOpen] = [useSession(), useRouter(), use
 
 <template>
   <ListPage name="courses" path="/api/courses" :by-division="false" search-for="课程名称、简介" :row-path="row => `/courses/${row.id}`"
-    :looks="{ validMonths: { label: '资格有效期', text: validityText } }" :empty="{ title: '暂无课程', detail: '负责培训的同志开设课程后，本级和下级单位都能在这里看资料、点单。' }">
+    :looks="{ validMonths: { label: '资格有效期', text: validityText } }" :empty="{ title: '暂无课程', detail: '负责培训的同志开设课程后，本级和下级单位均可在此查看资料、点单。' }">
     <template #actions>
       <OrderButton plain />
       <el-button v-if="session.may('runTraining')" type="primary" @click="isCreateOpen = true">开设课程</el-button>

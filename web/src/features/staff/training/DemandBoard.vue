@@ -29,7 +29,7 @@ function openPlan(course: Schemas['GatherDemandWanted']) { [plannedOrders.value,
   <div class="demand">
     <PageTitle />
     <LoadState v-slot="{ data }" :load="load">
-      <EmptyState v-if="!data.length" kind="empty" title="没有等待安排的点单" detail="各单位点了本单位开设的课程后，这里按课程汇总，一个班可以同时满足几个单位。" />
+      <EmptyState v-if="!data.length" kind="empty" title="暂无等待安排的点单" detail="各单位点单本单位开设的课程后，在此按课程汇总，一个班可同时满足多个单位。" />
       <section v-for="course in data" :key="course.courseId" class="card gap-above">
         <header>
           <h2 class="grow"><RouterLink :to="`/courses/${course.courseId}`">{{ plainText(course.title) }}</RouterLink></h2>

@@ -17,7 +17,7 @@ const [session, ownCourses] = [useSession(), useCourses('own')]
       ['希望在此之前', dayName(order.wishedBy)], ['具体需求', order.note]]">
     <p class="ways in-row-wide gap-above">
       <RouterLink v-if="thing.sessionId" :to="`/training-sessions/${thing.sessionId}`">打开培训班</RouterLink>
-      <RouterLink v-if="thing.state === 'ordered' && session.may('runTraining') && ownCourses[thing.courseId]" to="/training-demand">到培训需求里安排</RouterLink>
+      <RouterLink v-if="thing.state === 'ordered' && session.may('runTraining') && ownCourses[thing.courseId]" to="/training-demand">到培训需求中安排</RouterLink>
       <RouterLink :to="`/courses/${thing.courseId}`">课程资料</RouterLink>
     </p>
   </WorkflowPage>

@@ -27,13 +27,13 @@ const stars = { control: { is: ElRate, takes: () => ({ size: 'large', showText: 
 
 function describeForm(_: unknown, act: string): Partial<FormOptions & { title: string, verb: string }> | undefined {
   if (act === 'rate') return {
-    title: '评价这次培训', verb: '提交评价', next: '办理记录中记下您评价过；分数和意见不署名。', overrides: { content: stars, trainer: stars, use: stars },
+    title: '评价本次培训', verb: '提交评价', next: '办理记录仅记载您已评价；分数和意见不署名。', overrides: { content: stars, trainer: stars, use: stars },
     initial: { content: 0, trainer: 0, use: 0 },
   }
   if (act !== 'attend') return undefined
   const choices = Object.fromEntries(people.value.map(one => [one.personId, plainText(`${one.name}（${one.unit}）`)]))
   return {
-    verb: '登记', next: '登记后不能再报名；到场的学员可以考试和评价。', overrides: { presentIds: { kind: 'checkboxes', choices } },
+    verb: '登记', next: '登记后无法再报名；到场的学员可考试和评价。', overrides: { presentIds: { kind: 'checkboxes', choices } },
     initial: { presentIds: people.value.filter(one => one.present !== false).map(one => one.personId) },
   }
 }
@@ -55,7 +55,7 @@ function describeForm(_: unknown, act: string): Partial<FormOptions & { title: s
       <SessionExams :session="thing" :own="Boolean(roll.data.value?.own)" />
       <template v-if="thing.state === 'held' && roll.data.value">
         <h3>学员评价</h3>
-        <p v-if="!roll.data.value.rated" class="hint">还没有人评价。</p>
+        <p v-if="!roll.data.value.rated" class="hint">暂无评价。</p>
         <template v-else>
           <p v-for="[key, label] in ratingItems" :key="key" class="mark">
             <span>{{ label }}</span><span class="track"><i :style="{ width: `${roll.data.value.rated[key] * 20}%` }" /></span>
@@ -66,7 +66,7 @@ function describeForm(_: unknown, act: string): Partial<FormOptions & { title: s
         </template>
       </template>
       <h3>学员</h3>
-      <el-table :data="people" size="small" max-height="480" empty-text="本辖区还没有人报名">
+      <el-table :data="people" size="small" max-height="480" empty-text="本辖区暂无人员报名">
         <TableColumn v-slot="{ row }" :of="people" label="姓名">{{ plainText(row.name) }}</TableColumn>
         <TableColumn v-slot="{ row }" :of="people" label="单位">{{ plainText(row.unit) }}</TableColumn>
         <TableColumn v-slot="{ row }" :of="people" label="出勤">

@@ -15,9 +15,9 @@ const inputs = reactive({ measured: '', oxygen: '', reference: '', limit: '' })
   </div>
   <div class="pair">
     <label class="field">基准氧含量 %<input v-model="inputs.reference" inputmode="decimal"></label>
-    <label class="field">限值，可不填<input v-model="inputs.limit" inputmode="decimal"></label>
+    <label class="field">限值（选填）<input v-model="inputs.limit" inputmode="decimal"></label>
   </div>
   <Reckoned :sources="[handbook.oxygen]"
     :reckoning="inputs.measured && inputs.oxygen && inputs.reference ? conversion(inputs, handbook.oxygen, handbook.multiple.decimals) : undefined" />
-  <p class="hint">浓度和氧含量都按干基。基准氧含量见排放标准，可在“法规”里查。</p>
+  <p class="hint">浓度和氧含量均按干基计。基准氧含量见排放标准，可在“法规”中查询。</p>
 </template>

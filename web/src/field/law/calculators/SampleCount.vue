@@ -13,7 +13,7 @@ const waterResult = computed(() => {
   const { cycles, leastSamples } = props.handbook.waterSampling
   const cycle = cycleOf(hours.value, cycles)
   if (!cycle) return plainResult('生产周期请填大于 0 的小时数')
-  return plainResult(`每个生产${hours.value.trim() ? '周期' : '日'}至少 ${leastSamples} 次`, `两次间隔不小于 ${cycle.apartHours} 小时`, '排污许可证或排放标准规定了频次的，按其规定')
+  return plainResult(`每个生产${hours.value.trim() ? '周期' : '日'}至少 ${leastSamples} 次`, `两次间隔不小于 ${cycle.apartHours} 小时`, '如排污许可证或排放标准已规定频次，按其规定')
 })
 const stackResult = computed(() => {
   const { ducts, samplesInHour } = props.handbook.stackSampling
@@ -30,6 +30,6 @@ const stackResult = computed(() => {
     <button type="button" class="chip" :aria-pressed="isGas" @click="isGas = true">废气</button>
   </div>
   <label v-if="isGas" class="field">圆形烟道直径，米<input v-model="diameter" inputmode="decimal"></label>
-  <label v-else class="field">生产周期，小时；稳定连续生产的不填<input v-model="hours" inputmode="decimal"></label>
+  <label v-else class="field">生产周期，小时；稳定连续生产时不填<input v-model="hours" inputmode="decimal"></label>
   <Reckoned :reckoning="isGas ? stackResult : waterResult" :sources="[isGas ? handbook.stackSampling : handbook.waterSampling]" />
 </template>

@@ -19,8 +19,8 @@ const reckoning = computed((): Reckoning | undefined => {
     result: `${paperDate(day)} 周${'一二三四五六日'[weekdayOf(day) - 1]}${provisional ? '（暂定）' : ''}`,
     working: [
       '开始之日不计算在内',
-      ...passed.map(each => `${each.date} ${each.name}，${each.workday ? '算' : '不算'}工作日`),
-      ...provisional ? ['有的年份尚未载入放假通知，日期可能变动'] : [],
+      ...passed.map(each => `${each.date} ${each.name}，${each.workday ? '计为' : '不计为'}工作日`),
+      ...provisional ? ['部分年份尚未载入放假通知，日期可能变动'] : [],
       ...notices.map(year => `依据：${year.document}`),
     ],
   }
@@ -29,6 +29,6 @@ const reckoning = computed((): Reckoning | undefined => {
 
 <template>
   <label class="field">起算日期<input v-model="start" type="date" min="2000-01-01" max="2099-12-31"></label>
-  <label class="field">几个工作日<input v-model="countText" inputmode="numeric"></label>
+  <label class="field">工作日数<input v-model="countText" inputmode="numeric"></label>
   <Reckoned :reckoning="reckoning" />
 </template>

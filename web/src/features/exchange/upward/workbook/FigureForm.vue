@@ -101,7 +101,7 @@ const apply = () => emit('apply', target => ({
       @update:model-value="(dimension: string) => conditions.push({ dimension, members: [] })"
       :options="unusedDimensions" :props="{ value: 'key', label: 'title' }" />
   </template>
-  <p v-if="isUnfinished" class="caution small-text" role="status">请选择条件的取值，或去掉该条件。如没有所需的类别，请将该格设为“每期手填”。</p>
+  <p v-if="isUnfinished" class="caution small-text" role="status">请选择条件的取值，或移除该条件。如无所需的类别，请将该格设为“每期手填”。</p>
   <el-button type="primary" :disabled="!measure || isUnfinished" @click="apply">应用到所选 {{ targets.length }} 格</el-button>
 </template>
 

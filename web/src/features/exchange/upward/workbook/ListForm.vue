@@ -35,16 +35,16 @@ function apply() {
 </script>
 
 <template>
-  <p class="hint">第 {{ list.firstRow }} 至 {{ list.lastRow }} 行，每行一条记录，行数不够时自动加行。</p>
+  <p class="hint">第 {{ list.firstRow }} 至 {{ list.lastRow }} 行，每行一条记录，行数不足时自动增加。</p>
   <el-select :model-value="subject?.name" placeholder="选择明细内容" aria-label="明细内容" @update:model-value="chooseSubject"
     :options="optionsOf(subjects.map(one => one.name))" />
   <template v-if="subject">
     <div v-if="subject.days.length" class="pair">
-      <el-select v-model="list.dayField" aria-label="按哪个日期"><el-option v-for="day in subject.days" :key="day" :value="day" :label="`按${day}`" /></el-select>
+      <el-select v-model="list.dayField" aria-label="统计所依据的日期"><el-option v-for="day in subject.days" :key="day" :value="day" :label="`按${day}`" /></el-select>
       <el-select v-model="list.span" aria-label="时段" :options="optionsOf(words.FormSpan)" />
     </div>
     <div class="pair">
-      <el-select v-model="only.field" clearable filterable placeholder="筛选项目（可不选）" aria-label="筛选项目" :options="optionsOf(subject.fields)" />
+      <el-select v-model="only.field" clearable filterable placeholder="筛选项目（选填）" aria-label="筛选项目" :options="optionsOf(subject.fields)" />
       <el-input v-if="only.field" v-model="only.text" maxlength="100" placeholder="包含的文字" aria-label="包含的文字" />
     </div>
     <div v-for="{ column, headings } in targets" :key="column" class="pair">

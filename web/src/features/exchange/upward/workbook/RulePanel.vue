@@ -37,7 +37,7 @@ const assign = (toRule: Parameters<typeof assignCells>[2]) => emit('change', ass
     <ListForm :subjects="form.subjects" :initial="list" :targets="listTargets" @apply="changed => emit('change', assignList(rules, changed, earlierList))" />
     <el-button @click="emit('change', { ...rules, lists: rules.lists.filter(one => one !== earlierList) })">取消该明细</el-button>
   </template>
-  <p v-else-if="!first" class="hint">所选范围内没有待填的单元格。公式由表格自行计算，无需设置。</p>
+  <p v-else-if="!first" class="hint">所选范围内无待填的单元格。公式由表格自行计算，无需设置。</p>
   <template v-else>
     <el-radio-group v-model="kind" size="small" aria-label="填写内容" type="button" :options="optionsOf(kinds)" />
     <FigureForm v-if="kind === 'figure'" :datasets="datasets" :targets="targets" :figure-of="target => findRule(target)?.figure"

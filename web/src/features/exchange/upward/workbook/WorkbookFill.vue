@@ -63,11 +63,11 @@ const inputOf = (entry: Entry) => ({
   'onChange': (event: Event) => save([{ key: entry.key!, text: (event.target as HTMLInputElement).value }]),
 })
 async function adoptPartial() {
-  if (await confirmAction(`这 ${partial.value.length} 格的系统数所依据的记录不全。确认没有其他记录，按系统数填写？`, '采用'))
+  if (await confirmAction(`有 ${partial.value.length} 格的系统数所依据的记录不全。是否确认无其他记录，按系统数填写？`, '采用'))
     save(partial.value.map(entry => ({ key: entry.key!, text: String(entry.counted) })))
 }
 async function stateNoughts() {
-  if (await confirmAction(`本工作表还有 ${openCounts.value.length} 格数字未填。确认这些事项本期均未发生，全部填0？`, '全部填0'))
+  if (await confirmAction(`本工作表还有 ${openCounts.value.length} 格数字未填。确认这些事项本期均未发生，全部填 0？`, '全部填0'))
     save(openCounts.value.map(entry => ({ key: entry.key!, text: '0' })))
 }
 const { busy: isDownloading, run } = useBusy()
@@ -91,7 +91,7 @@ async function saveFile() {
       </header>
       <p class="in-row-wide gap-above">
         <span v-if="open.length">
-          还有 <b>{{ open.length }}</b> 项需要填写{{ data.sheets.length > 1 && openSheets.length ? `（${openSheets.join('、')}）` : '' }}。没有发生的请填0，所填内容只用于本期。
+          还有 <b>{{ open.length }}</b> 项需要填写{{ data.sheets.length > 1 && openSheets.length ? `（${openSheets.join('、')}）` : '' }}。未发生的事项请填0，所填内容仅用于本期。
         </span>
         <span v-else>本期已填齐。点击数字可查看所统计的记录。</span>
         <el-button v-if="mayType && partial.length" size="small" @click="adoptPartial">采用系统数（{{ partial.length }} 格）</el-button>

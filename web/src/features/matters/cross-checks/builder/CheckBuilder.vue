@@ -19,6 +19,6 @@ useLive(['imports', 'cross-hits'], () => void load.reload())
 <template>
   <LoadState v-slot="{ data }" :load="load">
     <PlanEditor v-if="data.check || code === 'new'" :tables="data.tables" :check="data.check" />
-    <EmptyState v-else kind="empty" title="没有该项自建比对" detail="请回到“数据碰撞”重新选择。" />
+    <EmptyState v-else kind="empty" title="该自建比对不存在" detail="请回到“数据碰撞”重新选择。" />
   </LoadState>
 </template>

@@ -122,7 +122,7 @@ async function save(paused: boolean) {
             查找，结果 <WordBlock :value="plan.per" :choices="choicesOf(words.PlanPeriod)" label="结果的分期" @choose="plan.per = $event" />
             <button type="button" class="as-link" @click="showTable(plan.table)">查看原表</button>
           </template>
-          <RouterLink v-else to="/cross-checks/import">没有所需的表？先导入表格 ›</RouterLink>
+          <RouterLink v-else to="/cross-checks/import">没有所需的表？请先导入表格 ›</RouterLink>
         </div>
       </div>
       <template v-if="plan.table">
@@ -147,7 +147,7 @@ async function save(paused: boolean) {
         </div>
         <div v-else class="part more">
           <WordBlock v-if="plan.steps.length < MAX_STEPS" :choices="shapeChoices" label="添加一步" action="＋ 添加一步" @choose="addStep" />
-          <el-checkbox v-model="plan.lenient">空格、缺时刻和名称相近的照常比对，不列为无法判断</el-checkbox>
+          <el-checkbox v-model="plan.lenient">存在空值、缺少时刻或名称相近的记录照常比对，不列为无法判断</el-checkbox>
         </div>
         <div class="part">
           <h3>表述</h3>
@@ -170,7 +170,7 @@ async function save(paused: boolean) {
       </header>
       <p v-if="fault && plan.table" class="fault" role="alert">{{ plainText(fault) }}</p>
       <TrialResult v-else-if="shown" :tried="shown" @open="opened = { wanted: $event, own: plan }" />
-      <EmptyState v-else-if="!plan.table" kind="empty" title="请先选择要查找的表" detail="每次修改规则，都会用已导入的全部数据重新试算。" />
+      <EmptyState v-else-if="!plan.table" kind="empty" title="请先选择要查找的表" detail="每次修改规则，均按已导入的全部数据重新试算。" />
     </section>
   </div>
   <CheckRows v-if="opened" :wanted="opened.wanted" :code="code" :own="opened.own" @close="opened = undefined" />

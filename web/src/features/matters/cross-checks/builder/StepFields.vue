@@ -76,7 +76,7 @@ const kindsBeside = (own: Column) => (findField(own, cells.value) ? [kindOf(own,
   </div>
 
   <template v-if="step.with">
-    <p v-if="step.where.length" class="hint">对照表中只算这样的记录：</p>
+    <p v-if="step.where.length" class="hint">对照表中仅比对以下记录：</p>
     <ConditionGroups v-model="step.where" :scope="isTotals ? other : both" adds="限定对照表的记录">
       <span v-if="step.with !== '污染源档案'" class="hint cover">
         对照表须覆盖

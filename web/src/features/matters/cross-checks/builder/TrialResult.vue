@@ -19,10 +19,10 @@ const captions = { hit: '表述预览', unjudged: '原因', clean: '' }
 const openParty = (sample: Schemas['TryChecksSample']) => emit('open', { part: part.value, party: sample.key, title: sample.party })
 
 function adviseOn(reason: string) {
-  if (reason.includes('名称相近')) return '如是同一家，请在原表中统一名称或补上信用代码，再重新导入。'
-  if (reason.includes('没有时刻')) return '该列只记到日，请改为按天比较。'
-  if (reason.includes('地区和期间')) return '请补充导入该地区和期间的表；如只需对照现有名单，把“对照表须覆盖”改为“该表的最新一期”。'
-  if (reason.endsWith('”未填写')) return '请补全原表后重新导入。如空着表示“否”（如“是否作废”），请点击“＋或”，增加该列“未填”的条件。'
+  if (reason.includes('名称相近')) return '如为同一单位，请在原表中统一名称或补上信用代码，再重新导入。'
+  if (reason.includes('没有时刻')) return '该列仅精确到日，请改为按天比较。'
+  if (reason.includes('地区和期间')) return '请补充导入该地区和期间的表；如只需对照现有名单，将“对照表须覆盖”改为“该表的最新一期”。'
+  if (reason.endsWith('”未填写')) return '请补全原表后重新导入。如空值表示“否”（如“是否作废”），请点击“＋或”，增加该列“未填”的条件。'
   return reason.includes('没有可对照') ? '请核对对应的列，或补充导入对照表。' : '请补全原表后重新导入，或增加“已填”条件排除这些行。'
 }
 </script>

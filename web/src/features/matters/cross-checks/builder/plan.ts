@@ -47,7 +47,7 @@ export const createOperand = (operator: Operator = 'plus'): Operand => ({ column
 export const createCondition = (): Condition => ({ left: [createOperand()], sign: 'above', right: [createOperand()] })
 
 export const shapeExamples: Record<Shape, string> = {
-  filter: '只留下符合条件的行，如接受日期晚于移出日期加 5 天',
+  filter: '仅保留符合条件的行，如接受日期晚于移出日期加 5 天',
   missing: '如在射线装置名单中，却不在许可证名单中',
   totals: '如全年移出量合计超过 100 吨，或与另一表的合计不符',
   paired: '如企业报告的数值与检测机构的数值不一致',
@@ -55,7 +55,7 @@ export const shapeExamples: Record<Shape, string> = {
   earlier: '如同一辆车前后两次检验的发动机型号不同',
   near: '如图斑 500 米内有污染源',
   far: '如倾倒点 500 米内没有填埋场',
-  computed: '如占比等于移出量除以产生量，供后面的条件和表述使用',
+  computed: '如占比等于移出量除以产生量，供后续条件和表述使用',
 }
 export const needsTable = (shape: Shape) => ['missing', 'present', 'paired', 'near', 'far'].includes(shape)
 export const isByDistance = (shape: Shape) => shape === 'near' || shape === 'far'
