@@ -26,7 +26,7 @@ internal sealed class GuessingInbox(SignInDb db, Tallies tallies) : IInboxSource
         var lines = accounts.ConvertAll(each =>
             ToInboxItem(
                 each.account.Id,
-                $"有人反复猜测{each.account.DisplayName}（{each.account.UserName}）的口令或动态码，已锁定{each.tally.Count}次",
+                $"有人反复猜测{each.account.DisplayName}（{each.account.UserName}）的密码或动态码，已锁定{each.tally.Count}次",
                 "向本人核实",
                 each.tally,
                 $"/accounts?q={Uri.EscapeDataString(each.account.UserName!)}"
