@@ -21,8 +21,8 @@ internal static class CaseInboxEntries
         + caseFile.State switch
         {
             _ when caseFile.Results?.CrimeHint is not null => "，监测结果达到入罪标准",
-            CaseState.Filing => "，还没有立案",
-            CaseState.Decided or CaseState.NoPenalty => "，决定书还没有送达",
+            CaseState.Filing => "，尚未立案",
+            CaseState.Decided or CaseState.NoPenalty => "，决定书尚未送达",
             _ => "",
         };
 

@@ -35,7 +35,7 @@ internal sealed class PartnerInbox(ExchangeDb db, UpwardForms forms, GatherRows 
                 items.Add(
                     new(InboxKind, one.Id, one.Name, "发交换包", Caller.System.Name, BeijingTime.StartOf(db.Today), DueAt: null, "待发", "/parcels")
                     {
-                        Matter = $"{waiting}条线索或者结果待发",
+                        Matter = $"{waiting}条线索或结果待发送",
                     }
                 );
         return new([.. items.Take(max)], items.Count);

@@ -42,7 +42,7 @@ internal sealed class ExamInbox(MattersDb db) : IInboxSource
                     )
                     {
                         Group = WorkGroup.Visit,
-                        Matter = $"考点周边还有{dues.Count}个点位没有检查",
+                        Matter = $"考点周边还有{dues.Count}个点位未检查",
                     }
                 );
         }

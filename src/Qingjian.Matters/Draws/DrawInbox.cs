@@ -56,9 +56,9 @@ internal sealed class DrawInbox(MattersDb db) : IInboxSource
             var own = draw.Division.StartsWith(caller.Division, StringComparison.Ordinal);
             var (words, step, group, path) = same.Key.Step switch
             {
-                TaskState.Triaged => ("还没有派发", "按抽取派发", WorkGroup.Dispatch, own ? $"/draws/{draw.Id}" : $"{list}&state=triaged"),
-                TaskState.Dispatched => ("排给了您", "接受抽查任务", WorkGroup.Accept, $"{list}&state=dispatched&mine=true&tick=all"),
-                _ => ("未发现问题，还没有核验", "核验抽查结果", WorkGroup.Verify, $"{list}&state=toReview&result=clean&tick=all"),
+                TaskState.Triaged => ("尚未派发", "按抽取派发", WorkGroup.Dispatch, own ? $"/draws/{draw.Id}" : $"{list}&state=triaged"),
+                TaskState.Dispatched => ("由您检查", "接受抽查任务", WorkGroup.Accept, $"{list}&state=dispatched&mine=true&tick=all"),
+                _ => ("未发现问题，待核验", "核验抽查结果", WorkGroup.Verify, $"{list}&state=toReview&result=clean&tick=all"),
             };
             var (since, due) = (same.Min(task => task.StepSince), same.Min(task => task.StepDue));
             return new InboxItem(Kind, $"{draw.Id}-{same.Key.Step}", $"{draw.Number}：{same.Count()}家{words}", step, draw.Agency, since, due, "检查中", path)

@@ -42,7 +42,7 @@ internal sealed class RecordingInbox(MattersDb db, RecordingLaw law) : IInboxSou
         {
             Group = WorkGroup.Materials,
             EnterpriseId = record.EnterpriseId,
-            Matter = "现场检查还没有上传录像",
+            Matter = "现场检查的录像尚未上传",
             IsIncidental = true,
         });
         return new([.. lines], firstRecords.Count < max ? firstRecords.Count : await waiting.CountAsync(ct));

@@ -34,7 +34,7 @@ internal sealed class LeaversInbox(RegistryDb db, SignInDb signIn) : IInboxSourc
             .ToListAsync(ct);
         if (days.Count == 0)
             return [];
-        var title = $"{days.Count}名已离岗人员的账号还没有停用";
+        var title = $"{days.Count}名已离岗人员的账号尚未停用";
         return [new(Kind, "leavers", title, "清理账号", "人员档案", BeijingTime.EndOf(days.Max()), DueAt: null, "待处理", "/access-review")];
     }
 

@@ -24,7 +24,7 @@ export function dueWord(due: Instant, now: number) {
 }
 
 /** The words before a turn's step. A step without an action may be no verb, so it follows a colon. */
-export function leadIn(turn: Pick<Turn, 'mine' | 'who' | 'dueAt' | 'act' | 'step'>, now: number) {
+export function leadIn(turn: Pick<Turn, 'mine' | 'who' | 'dueAt' | 'act' | 'step' | 'optional'>, now: number) {
   const isLate = turn.dueAt !== null && deadlineEnd(turn.dueAt) < now
   if (turn.optional) return `${turn.mine ? '您' : turn.who}可以${turn.dueAt && !isLate ? `在${dueWord(turn.dueAt, now)}` : ''}`
   const opening = (turn.mine ? '请您' : `待${turn.who}`) + (!turn.dueAt ? '' : !isLate ? `在${dueWord(turn.dueAt, now)}` : turn.mine ? '尽快' : '')

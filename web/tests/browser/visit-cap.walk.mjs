@@ -42,7 +42,7 @@ async function overCap() {
 async function signTogether() {
   const head = await desk('juzhang')
   await visit(head, '/')
-  const section = head.getByRole('region', { name: '签了才能出发' })
+  const section = head.getByRole('region', { name: '检查前审批' })
   await section.waitFor()
   for (const rest of await section.getByRole('button', { name: '其余' }).all()) await rest.click()
   const rows = section.getByRole('listitem').filter({ hasText: '同济水泥' })

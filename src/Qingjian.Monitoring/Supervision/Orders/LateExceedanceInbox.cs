@@ -38,9 +38,9 @@ internal sealed class LateExceedanceInbox(MonitoringDb db, IOptions<JudgementOpt
         var firms = late.Select(v => v.EnterpriseName).Distinct().ToList();
         var title = string.Join('、', firms.Take(3)) + (firms.Count > 3 ? $"等{firms.Count}家" : "");
         var path = $"/verdicts?state=exceeded&from={BeijingTime.DayOf(late[0].StartAt):yyyy-MM-dd}&to={BeijingTime.DayOf(late[^1].StartAt):yyyy-MM-dd}";
-        var item = new InboxItem(Kind, late[0].Id, title, "查看判定", "自动监测", late.Max(v => v.JudgedAt), DueAt: null, "没有督办单", path)
+        var item = new InboxItem(Kind, late[0].Id, title, "查看判定", "自动监测", late.Max(v => v.JudgedAt), DueAt: null, "未督办", path)
         {
-            Matter = $"近{DaysShown}天补判出{late.Count}次超标，没有下发督办单",
+            Matter = $"近{DaysShown}天补判出{late.Count}次超标，未下发督办单",
         };
         return new(max > 0 ? [item] : [], 1);
     }

@@ -34,7 +34,7 @@ internal sealed class OldDuplicateInbox(PlatformDb db, MainDatabase database) : 
         var (id, title, path, at) = (row.GetString(0), row.GetString(1), row.GetString(2), DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(3)));
         return new(Kind, $"duplicate-{id}", $"重复登记：{title}", "核对重复的记录", "系统升级", at, DueAt: null, "待核对", path)
         {
-            Matter = "这是升级以前重复登记的，系统没有删除。请核对，再撤回、合并或者停用多余的一份。",
+            Matter = "该记录在升级前重复登记，系统未予删除。请核对后撤回、合并或停用多余的记录。",
         };
     }
 }

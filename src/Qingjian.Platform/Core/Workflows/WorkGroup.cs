@@ -4,11 +4,11 @@ namespace Qingjian.Platform.Core.Workflows;
 public enum WorkGroup
 {
     /// <summary>An approval without which officers cannot go.</summary>
-    [Label("签了才能出发")]
+    [Label("检查前审批")]
     Depart,
 
     /// <summary>Going to a site.</summary>
-    [Label("到现场")]
+    [Label("待检查")]
     Visit,
 
     /// <summary>Completing the records of a visit.</summary>
@@ -20,11 +20,11 @@ public enum WorkGroup
     Accept,
 
     /// <summary>Answering somebody who complained.</summary>
-    [Label("答复群众")]
+    [Label("待答复")]
     Reply,
 
     /// <summary>Judging what came in, and sending officers.</summary>
-    [Label("派人")]
+    [Label("待派发")]
     Dispatch,
 
     /// <summary>Checking the visits of others.</summary>
@@ -56,7 +56,7 @@ public enum WorkGroup
     Consent,
 
     /// <summary>What a head has to keep in view, with nothing to sign now.</summary>
-    [Label("需要您知道")]
+    [Label("请您知悉")]
     Watch,
 
     /// <summary>Whatever names no group.</summary>

@@ -22,7 +22,7 @@ internal sealed class ReceiverInbox(PlatformDb db, Certificates certificates, Ti
                 "系统",
                 each.Channel.Id,
                 each.Warning!,
-                "更换证书或者地址",
+                "更换证书或地址",
                 each.Channel.Name,
                 clock.GetUtcNow(),
                 certificates.Find(each.Channel.Host)!.Until,

@@ -66,7 +66,7 @@ public abstract class PartnerTests(HostFixture host)
         await Know(ours, There, "411300", theirKeys).Done();
         (await ours.Look("/api/inbox?box=todo&kind=交换包"))
             .Each("items", "matter")
-            .ShouldBe(["2条线索或者结果待发", "1条线索或者结果待发"], ignoreOrder: true);
+            .ShouldBe(["2条线索或结果待发送", "1条线索或结果待发送"], ignoreOrder: true);
         var partner = await Partner(ours, There);
         partner.GetProperty("waiting").GetInt32().ShouldBe(2);
         var batch = await ours.Batch(partner.Text("form"));

@@ -174,7 +174,7 @@ public abstract class ChosenUnitTests(HostFixture host)
         await Correct(site, "radius", "400");
         (await Waiting()).Count.ShouldBe(count);
         var reminder = (await city.Read("/api/inbox?box=todo&kind=绿色护考")).GetProperty("items").EnumerateArray().ShouldHaveSingleItem();
-        reminder.Text("matter").ShouldBe($"考点周边还有{count}个点位没有检查");
+        reminder.Text("matter").ShouldBe($"考点周边还有{count}个点位未检查");
         reminder.GetProperty("dueAt").GetDateTimeOffset().ShouldBe(new(2026, 11, 20, 8, 30, 0, TimeSpan.FromHours(8)));
         await city.Take(at, "share", new { to = "一组", count = 500 }).Done();
         var point = $"/api/campaign-points/{(await Waiting())[0]}";

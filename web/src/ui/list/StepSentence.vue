@@ -10,7 +10,7 @@ const props = defineProps<{ step?: RowStep }>()
 const now = useNow()
 const sentence = computed(() => {
   const { step } = props
-  return step && (step.mine || step.awaited.length > 0) && leadIn({ ...step, act: null, who: awaitedName(step) }, now.value) + step.step
+  return step && (step.mine || step.awaited.length > 0) && leadIn({ ...step, act: null, optional: false, who: awaitedName(step) }, now.value) + step.step
 })
 </script>
 

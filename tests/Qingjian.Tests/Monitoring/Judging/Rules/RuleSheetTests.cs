@@ -90,7 +90,7 @@ public abstract class RuleSheetTests(HostFixture host)
             GB 90002-94,某气体排放标准,某部,1994-01-15,全部,废气,氯气,小时均值,5,mg/m3,表2
             """
         );
-        string[] told = ["都相同", "不能换算", "只供查阅", "不能自动判定", "请填写限值", "施行日期不同", "标准号却不同"];
+        string[] told = ["都相同", "不能换算", "只供查阅", "不能自动判定", "请填写限值", "施行日期不同", "但标准号不同"];
         Messages(batch).Count.ShouldBe(told.Length);
         foreach (var (message, word) in Messages(batch).Zip(told))
             message.ShouldContain(word);

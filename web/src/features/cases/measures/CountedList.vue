@@ -9,7 +9,7 @@ const divisions = useDivisions()
 
 <template>
   <ListPage name="measures-counted" path="/api/measures/counted" :row-path="row => `/cases/${row.caseId}`"
-    search-for="当事人、案件" :empty="{ title: '没有记录', detail: '在“措施统计”页点击数字，即可在此查看对应记录。' }">
+    search-for="当事人、案件" :empty="{ title: '暂无记录', detail: '在“措施统计”页点击数字，即可在此查看对应记录。' }">
     <template #filters="{ filter }">
       <DayRange v-model:from="filter.from" v-model:to="filter.to" />
       <el-tag v-if="filter.area" closable @close="filter.area = ''">{{ divisions.nameOf(filter.area) ?? filter.area }}</el-tag>

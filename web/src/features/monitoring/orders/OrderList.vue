@@ -18,7 +18,7 @@ const peakText = (row: OrderRow) => (typeof row.value === 'number' ? `${listedVa
     :looks="{ title: { includes: ['day'] }, value: { label: '峰值或次数', text: peakText, includes: ['unit'] },
       multiple: { text: row => (typeof row.multiple === 'number' ? figure(row.multiple) : null) } }"
     :initial="{ class: '', colour: '', measure: '', trigger: '', from: '', to: '' }" :row-path="row => `/orders/${row.id}`" :row-title="row => row.number"
-    :empty="{ title: '没有督办单', detail: '超标、数据传输中断、数据缺失等事项按督办规则分为事前预警、事中调度、事后处理，自动下发；同一排放口、因子和规则在一个自然日内合并为一张。' }">
+    :empty="{ title: '暂无督办单', detail: '超标、数据传输中断、数据缺失等事项按督办规则分为事前预警、事中调度、事后处理，自动下发；同一排放口、因子和规则在一个自然日内合并为一张。' }">
     <template #filters="{ filter }">
       <el-radio-group v-model="filter.class" aria-label="类别">
         <el-radio-button value="">全部</el-radio-button><el-radio-button v-for="(word, key) in classWords" :key="key" :value="key">{{ word }}</el-radio-button>

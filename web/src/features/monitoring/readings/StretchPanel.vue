@@ -62,7 +62,7 @@ const openMarkDesk = () => router.push(`/marks/desk?outlet=${outlets.value[0]!.o
       </section>
       <section v-if="session.may('readOrders')">
         <h3>该时段</h3>
-        <p v-if="orderEvents.length === 0" class="hint">没有督办单</p>
+        <p v-if="orderEvents.length === 0" class="hint">暂无督办单</p>
         <ol>
           <li v-for="one in orderEvents" :key="one.word + one.order.id">
             {{ shortText(one.at) }} <span v-if="names.length > 1" class="muted">{{ nameOf(one.outlet.outletId) }}</span>
