@@ -19,14 +19,14 @@ const Summary = defineComponent((props: { path: string }) => {
   provide(routeLocationKey, route as RouteLocationNormalizedLoaded)
   provide(summaryKey, total => { emptyPaths[total === 0 ? 'add' : 'delete'](props.path) })
   return () => h(list, typeof given === 'function' ? given(route as RouteLocationNormalizedLoaded) : given instanceof Object ? given : {})
-}, { props: ['path'] })
+}, { props: { path: { type: String, required: true } } })
 </script>
 
 <template>
   <div v-if="here.lists.length" class="further-lists no-print">
     <Summary v-for="list in here.lists" :key="list.path" :path="list.path" />
     <p v-if="empties.length" class="empties">
-      暂无记录：<RouterLink v-for="list in empties" :key="list.path" :to="list.path">{{ list.title }}</RouterLink>
+      <RouterLink v-for="list in empties" :key="list.path" :to="list.path">{{ list.title }}</RouterLink>{{ empties.length > 1 ? '均' : '' }}暂无记录
     </p>
   </div>
 </template>

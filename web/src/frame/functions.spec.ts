@@ -59,7 +59,9 @@ it('keeps the menus short, and gives a firm its own', () => {
   expect(menuOf({ role: 'enterprise' }).map(entry => entry.title).join(' ')).toBe('我的待办 督办与核实 监测数据 整改与材料 执法文书 企业档案 咨询帮扶')
 })
 
-it.each(['enforcementOfficer', 'enforcementLead', 'officeClerk', 'bureauLeader', 'legalReviewer', 'caseReviewer'] as const)('gives %s of a county its menu', role => {
+it.each([
+  'enforcementOfficer', 'enforcementLead', 'officeClerk', 'bureauLeader', 'legalReviewer', 'caseReviewer',
+] as const)('gives %s of a county its menu', role => {
   expect(menuOf({ role, division: '611026' }).map(entry => entry.title).join(' '))
     .toBe('我的待办 信访举报 执法检查 采样监测 整改复查 案件办理 交办与专项 应急响应 一源一档 法规与裁量 统计报送')
 })
@@ -89,7 +91,8 @@ it('shows no list that the post may not open', () => {
 
 it.each([
   ['一企一档', '/sources'], ['污染源', '/sources'], ['投诉', '/complaints'], ['正面清单', '/listings'], ['交办问题', '/problems'], ['信用报送和修复', '/credit-batches'], ['三监联动', '/linkage'],
-  ['执法台账', '/analysis'], ['案卷评查', '/file-reviews'], ['查封扣押', '/seizures'], ['按日计罚', '/spot-penalties'],
+  ['执法台账', '/analysis'], ['案卷评查', '/file-reviews'], ['查封扣押', '/seizures'],
+  ['按日计罚', '/spot-penalties'],
   ['年度检查计划', '/year-plans'], ['行政处罚', '/cases'], ['在线监控', '/readings/latest'], ['黄红牌', '/cards'],
 ])('finds %s', (name, path) => {
   expect(findFunctions(all(), name)[0]?.path).toBe(path)

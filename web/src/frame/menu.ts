@@ -24,11 +24,10 @@ export function surroundingsOf(path: string, menu: readonly OpenEntry[], all: re
   const permitted = one.pages.filter(each => each.may)
   const sisters = [...new Set([...entry?.pages ?? [], ...permitted.filter(each => each.path === each.main)])]
     .map(each => ({ path: each.path, title: each.path === each.main ? each.pageTitle : each.title }))
-  const isEntered = page.path !== page.main && entry?.pages.includes(page)
   return {
     entry, sisters, lists: permitted.filter(each => each.main === path && each !== page),
-    /** The page that this list is a part of, if that has another name. */
-    whole: page.pageTitle === page.title || isEntered ? undefined : { path: page.main, title: page.pageTitle },
+    /** The page that this list is a part of, unless the menu leads to the list itself. */
+    whole: page.path === page.main || entry?.pages.includes(page) ? undefined : { path: page.main, title: page.pageTitle },
   }
 }
 

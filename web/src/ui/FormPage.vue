@@ -127,7 +127,7 @@ async function focusFaults() {
       有一份未提交的草稿（{{ shortText(draft.at) }}）。
       <button type="button" class="as-link" @click="restoreDraft">继续填写</button>　<button type="button" class="as-link" @click="dropDraft">放弃草稿</button>
     </p>
-    <div v-if="problem || faultList.length" ref="top" class="faults box-refused fault" role="alert" tabindex="-1">
+    <div v-if="problem || faultList.length" ref="top" class="faults box-refused" role="alert" tabindex="-1">
       <p v-if="problem">
         <b>{{ faultsHeading }}</b><template v-if="problem.detail">；{{ problem.detail }}</template> <CodeLink :code="problem.code" />
         <a v-if="problem.path" :href="problem.path" target="_blank" rel="noopener"> 去补全 ›</a>
@@ -150,6 +150,7 @@ async function focusFaults() {
 </template>
 
 <style scoped>
+.faults { color: var(--overdue-text); }
 .form-page { max-width: 720px; display: flex; flex-direction: column; gap: var(--gap-4); }
 .faults ul { margin: 4px 0 0; padding-left: 1.4em; }
 .faults a { color: inherit; text-decoration: underline; }

@@ -148,7 +148,9 @@ const chosenKeys = useRemembered<string[] | null>(`columns.${props.name}`, null)
 const table = ref<HTMLElement>()
 const width = useWidth(table)
 // A page with buttons of its own in the rows offers the steps there.
-const showsSteps = computed(() => hasSteps && !slots['row-actions'] && !hasVerdicts.value && rows.value.some(stepOf))
+// Few rows name who is awaited in their own sentence.
+const showsSteps = computed(() => hasSteps && !slots['row-actions'] && !hasVerdicts.value
+  && rows.value.some(row => (hasFew.value && !narrow.value ? stepOf(row)?.mine : stepOf(row))))
 const freeWidth = computed(() => width.value - (hasTicks.value ? 42 : 0) - (hasVerdicts.value ? VERDICT_WIDTH : 0) - (slots['row-actions'] ? 130 : 0)
   - (showsSteps.value ? STEP_WIDTH : 0))
 const fittingKeys = computed(() => fittingColumns(allColumns.value, freeWidth.value))
@@ -181,6 +183,9 @@ const hasFew = computed(() => !wantsFilters.value && load.data.value !== undefin
   && Object.values(counts.value ?? {}).every(count => count <= total.value))
 const pagerLayout = computed(() => (total.value <= PAGE_SIZES[0]! ? 'total' : narrow.value ? 'total, prev, pager, next' : 'total, slot, prev, pager, next'))
 const toneOf = (key: string) => allColumns.value.find(column => column.kind === 'state' && column.words?.[key])?.words?.[key]?.tone
+/** The counts of the states that call for attention. */
+const pressingCounts = computed(() => tabs.value.filter(one => counts.value?.[one.key] && ['bad', 'orange', 'near'].includes(toneOf(one.key) ?? ''))
+  .map(one => `${one.word} ${counts.value![one.key]} 项`))
 /** Whether the list has no rows although no filter is set. */
 const isEmpty = computed(() => load.data.value?.total === 0 && !filtered.value)
 const order = computed(() => {
@@ -291,11 +296,11 @@ defineExpose({ reload: load.reload, filter, state, rows })
   </ListSummary>
   <div v-else class="list-page print-whole" :class="{ few: hasFew }">
     <header class="head">
-      <ListHeading :title="heading" :has-steps="hasSteps" />
+      <ListHeading :title="heading" :has-steps="hasSteps" :pressing="pressingCounts" />
       <div class="actions no-print">
         <div class="tools">
           <el-button v-if="hasFew && !isEmpty" :icon="Search" @click="wantsFilters = true">筛选</el-button>
-          <SavedViews :list="name" :now="currentView" @apply="applyView" />
+          <SavedViews v-if="!hasFew" :list="name" :now="currentView" @apply="applyView" />
           <ListTools v-model:shown="shownKeys" v-model:density="density" @restore="shownKeys = null" :columns="allColumns" :total="total"
             :save="save" :print="print" @reload="load.reload()" />
         </div>
@@ -388,7 +393,9 @@ defineExpose({ reload: load.reload, filter, state, rows })
             <template #default="{ row, $index }"><BulkResult v-if="$index >= 0" :verdict="many.verdict(idOf(row))" /></template>
           </el-table-column>
           <el-table-column v-if="showsSteps" key="step" label="下一步" :width="STEP_WIDTH" fixed="right" show-overflow-tooltip>
-            <template #default="{ row, $index }"><RowStep v-if="$index >= 0" :step="stepOf(row)" :urgent="isMostUrgent(row)" /></template>
+            <template #default="{ row, $index }">
+              <RowStep v-if="$index >= 0 && (!hasFew || stepOf(row)?.mine)" :step="stepOf(row)" :urgent="isMostUrgent(row)" />
+            </template>
           </el-table-column>
           <el-table-column v-if="$slots['row-actions']" label="操作" width="130" fixed="right" class-name="no-print">
             <template #default="{ row, $index }">

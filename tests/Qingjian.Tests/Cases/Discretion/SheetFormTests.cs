@@ -139,7 +139,7 @@ public sealed class SheetFormTests
     [Theory]
     [InlineData("罚款金额＝法定下限＋（法定上限－法定下限）×（各因素等级的平均值－1）÷4。", "LOW+(HIGH-LOW)*(mean(F1,F2,F3)-1)/4")]
     [InlineData("X=N+(M-N)×A/15，其中N为法定处罚下限，M为法定处罚上限，A为裁量等级之和。", "LOW+(HIGH-LOW)*(F1+F2+F3)/15")]
-    [InlineData("罚款金额＝最高罚款数额×等级之和÷15×地区系数。", "“地区系数”读不懂")]
+    [InlineData("罚款金额＝最高罚款数额×等级之和÷15×地区系数。", "“地区系数”无法识别")]
     [InlineData("罚款金额＝上限×（首要因素＋平均（其他））÷10。", "未注明首要因素")]
     [InlineData("罚款金额＝上限×第一项÷5。", "全部因素")]
     public void The_formula_of_a_note_is_read_where_every_word_of_it_is_known(string note, string read)

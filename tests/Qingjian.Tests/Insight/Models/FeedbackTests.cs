@@ -287,7 +287,7 @@ public abstract class FeedbackTests(HostFixture host)
             .ShouldBe(["模型命中8项，在4个同类中最高，同类的中位数是2项。", "现场检查1次，在5个同类中并列最高，同类的中位数是0次。"]);
         portrait.Each("changes", "say").ShouldBe(["模型命中由上期的1项升到8项。"]);
         var near = portrait.GetProperty("nearest")[0];
-        (near.GetProperty("card").Text("name"), near.Text("why")).ShouldBe(("乙", "都是现场检查偏高；它的模型命中更低。"));
+        (near.GetProperty("card").Text("name"), near.Text("why")).ShouldBe(("乙", "都是现场检查偏高；其模型命中更低。"));
         foreach (var cell in portrait.GetProperty("sides").EnumerateArray().Select(side => side.GetProperty("cell")))
             Number(await engineer.GetAsync($"/api{cell.Text("path")}").Done(), "total").ShouldBe(Number(cell, "rows"), cell.Text("path"));
         Side(await engineer.GetAsync($"/api/portraits/enterprise/未联网{november}").Done(), "模型命中")

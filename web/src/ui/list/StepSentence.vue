@@ -10,7 +10,8 @@ const props = defineProps<{ step?: RowStep }>()
 const now = useNow()
 const sentence = computed(() => {
   const { step } = props
-  return step && (step.mine || step.awaited.length > 0) && leadIn({ ...step, act: null, optional: false, who: awaitedName(step) }, now.value) + step.step
+  if (!step?.mine && !step?.awaited.length) return step && `下一步：${step.step}`
+  return leadIn({ ...step, act: null, optional: false, who: awaitedName(step) }, now.value) + step.step
 })
 </script>
 

@@ -180,7 +180,7 @@ public abstract class MeasurementTests(HostFixture host)
         await Publish(second with { Samples = [second.Samples[0] with { TakenAt = Sampled.AddHours(-2) }] });
         var rows = await Read(officer, second);
         await officer.PostAsJsonAsync($"/api/measurements/{rows[0].Id()}/limit", new { outletId = scene.OutletId }).Done();
-        (await Read(officer, first)).Single().Text("sentence").ShouldStartWith("化学需氧量70 mg/L，2个样品的均值45 mg/L，没有超过");
+        (await Read(officer, first)).Single().Text("sentence").ShouldStartWith("化学需氧量70 mg/L，2个样品的均值45 mg/L，未超过");
         (await ListChanges(first)).ShouldBe(["Recorded >Exceeded", "Rejudged Exceeded>Compliant"]);
         (await officer.PostAsJsonAsync($"/api/measurements/{rows[1].Id()}/limit", new { limit = "2", reference = "批复" }).Code()).ShouldBe("limit-monitored");
     }
@@ -202,7 +202,7 @@ public abstract class MeasurementTests(HostFixture host)
         (await officer.PostAsJsonAsync(path, right).Code()).ShouldBe("limit-registered");
         await lead.PostAsJsonAsync(path, right).Done();
         await host.DeliverEvents();
-        (await Read(officer, report)).Single().Text("sentence").ShouldMatch("没有超过.*的限值1.5 mg/L$");
+        (await Read(officer, report)).Single().Text("sentence").ShouldMatch("未超过.*的限值1.5 mg/L$");
 
         var odour = BuildReport(scene.EnterpriseId, "DA001", new ResultRow("臭气浓度", "30"));
         await Publish(odour);
@@ -286,7 +286,7 @@ public abstract class MeasurementTests(HostFixture host)
         await EnterResult("mg/L").Done();
         (await ReadSentence()).ShouldStartWith("化学需氧量86.5 mg/L，超过GB 18918-2002");
         await officer.CorrectApproved(lead, id, "检测结果", "检测结果", "36.5");
-        (await ReadSentence()).ShouldStartWith("化学需氧量36.5 mg/L，没有超过");
+        (await ReadSentence()).ShouldStartWith("化学需氧量36.5 mg/L，未超过");
 
         Task<HttpResponseMessage> EnterResult(string resultUnit) =>
             officer.PostAsJsonAsync(
