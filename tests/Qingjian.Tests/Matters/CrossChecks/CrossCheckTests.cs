@@ -67,7 +67,7 @@ public abstract class CrossCheckTests(HostFixture host) : IAsyncLifetime
         await host.Compare();
         var hit = (await lead.Hits("X14")).ShouldHaveSingleItem();
         var at = $"/api/cross-hits/{hit.Id()}";
-        hit.Text("sentence").ShouldBe("1车336-064-17移出9.24吨，接受单位记载收到5.12吨");
+        hit.Text("sentence").ShouldBe("危险废物（336-064-17）1车次，共移出9.24吨，接受单位记载收到5.12吨");
         (await Standing("X14"), await Standing("X04")).ShouldBe(("ran 1", "missing -"));
         (await county.GetAsync($"{at}/detail")).StatusCode.ShouldBe(HttpStatusCode.NotFound);
         (await lead.GetStringAsync($"/api/source-doubts/{hit.Text("enterpriseId")}")).ShouldContain("9.24吨");
@@ -89,7 +89,7 @@ public abstract class CrossCheckTests(HostFixture host) : IAsyncLifetime
 
         await lead.Take(at, "raise").Done();
         var clue = await lead.Read($"/api/clues/{(await lead.Read(at)).GetProperty("thing").Text("clueId")}");
-        clue.Text("content").ShouldContain("2车336-064-17移出18.12吨");
+        clue.Text("content").ShouldContain("危险废物（336-064-17）2车次，共移出18.12吨");
         clue.GetProperty("factTo").GetDateTimeOffset().Year.ShouldBe(2026);
         (await lead.Take(at, "reopen", new { reason = "点错了" }).Code()).ShouldBe("cross-clue");
         (await lead.Check("X14")).GetProperty("clues").GetInt32().ShouldBe(1);
