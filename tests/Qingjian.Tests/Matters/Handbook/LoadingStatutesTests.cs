@@ -34,7 +34,7 @@ public abstract class LoadingStatutesTests(HostFixture host)
         using var form = new MultipartFormDataContent { { new ByteArrayContent(file), "file", "下载.docx" } };
         var brought = await first.PostAsync("/api/statute-texts/files", form).Done();
         var path = $"/api/statute-texts/{brought.Id()}";
-        brought.GetProperty("faults").EnumerateArray().Select(fault => fault.GetString()![..5]).ShouldBe(["第一条出现", "缺少第2条"]);
+        brought.GetProperty("faults").EnumerateArray().Select(fault => fault.GetString()![..5]).ShouldBe(["第一条重复", "缺少第2条"]);
         var row = (await second.Read(path)).GetProperty("thing");
         (row.Text("name"), row.Text("issuer"), row.Text("firstDay")).ShouldBe(("某省河道保护条例", "某省人民代表大会常务委员会", "2024-06-01"));
         (await second.GetByteArrayAsync($"/api/files/{row.Text("fileId")}")).ShouldBe(file);

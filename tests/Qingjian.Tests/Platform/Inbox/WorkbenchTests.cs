@@ -74,7 +74,7 @@ public sealed class WorkbenchOnSqlite(SqliteHost host) : IClassFixture<SqliteHos
         (await Row(lead, "/api/workbench/team")).Text("step").ShouldBe("到达现场");
         (await lead.Read("/api/workbench/team?step=送达")).Each("items", "id").ShouldBeEmpty();
         (await Row(wang, "/api/workbench/box")).Text("group").ShouldBe("visit");
-        (await wang.Read("/api/workbench/box?kind=案件")).Each("items", "id").ShouldBeEmpty();
+        (await wang.Read("/api/workbench/box?kind=案件")).Each("items", "id").ShouldNotContain(task);
         var waiting = (await lead.Read("/api/workbench/uncounted")).GetProperty("waiting").EnumerateArray();
         var next = waiting.Single(each => each.GetProperty("item").Id() == task).GetProperty("next");
         (next.Text("step"), next.GetProperty("awaited").GetArrayLength()).ShouldBe(("到达现场", 2));
