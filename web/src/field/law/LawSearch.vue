@@ -7,7 +7,7 @@ import ArticleText from './ArticleText.vue'
 import { handbook, notInForce, pathOf, trustWords } from './handbook'
 import LawShelf from './LawShelf.vue'
 import NoHandbook from './NoHandbook.vue'
-import { searchOf, type Hit } from './search'
+import { amendmentOf, searchOf, type Hit } from './search'
 
 /** Searches laws and limits by keyword or by article. `?q=` opens the page with that query. */
 const [route, router] = [useRoute(), useRouter()]
@@ -57,6 +57,7 @@ function linesOf({ article }: Hit) {
           <h3>{{ hit.text.id }} {{ hit.article.label }}</h3><Icon name="next" />
         </RouterLink>
         <p v-if="notInForce(hit.text)" class="bad"><b>{{ notInForce(hit.text) }}</b></p>
+        <p v-if="amendmentOf(hit)" class="bad"><b>该表已被修改单取代，现行限值见“{{ amendmentOf(hit)?.label }}”</b></p>
         <p v-if="hit.article.number === null" class="hint">{{ hit.text.title }}{{ hit.article.heading && `；${hit.article.heading}` }}</p>
         <p v-if="hit.causes" class="hint">案由：{{ hit.causes.slice(0, 3).join('；') }}{{ hit.causes.length > 3 ? '等' : '' }}</p>
         <ArticleText :paragraphs="linesOf(hit)" :words="results.words" />

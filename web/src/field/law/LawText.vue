@@ -6,6 +6,7 @@ import Screen from '../ui/Screen.vue'
 import ArticleText from './ArticleText.vue'
 import { handbook, notInForce, trustWords } from './handbook'
 import NoHandbook from './NoHandbook.vue'
+import { amendmentOf } from './search'
 
 /** Shows one law or standard in full. `?at=` is the index of the article to scroll to. */
 const { params, query } = useRoute()
@@ -30,7 +31,11 @@ watch(body, shown => requestAnimationFrame(() => shown?.querySelector('.asked')?
       <p :class="text.trust === 'memory' ? 'near' : 'hint'">{{ trustWords[text.trust] }}。来源：{{ text.origin }}</p>
       <template v-for="(article, at) in text.articles" :key="at">
         <h3 v-if="article.heading && article.heading !== text.articles[at - 1]?.heading">{{ article.heading }}</h3>
-        <article :class="{ asked: query.at === String(at) }"><b>{{ article.label }}</b><ArticleText :paragraphs="article.paragraphs" /></article>
+        <article :class="{ asked: query.at === String(at) }">
+          <b>{{ article.label }}</b>
+          <p v-if="amendmentOf({ text, article })" class="bad"><b>该表已被修改单取代，现行限值见“{{ amendmentOf({ text, article })?.label }}”</b></p>
+          <ArticleText :paragraphs="article.paragraphs" />
+        </article>
       </template>
     </div>
   </Screen>

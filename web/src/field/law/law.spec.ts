@@ -9,7 +9,7 @@ import { judgeNoise } from './noiseReading'
 import examples from './reckon.examples.json'
 import { conversion, converted, exceedance, multiple, usual, workdaysAfter } from './reckon'
 import { cycleOf, ductOf } from './sampleCount'
-import { searchOf } from './search'
+import { amendmentOf, searchOf } from './search'
 
 const law = new URL('../../../../law/', `file://${__filename}`).pathname
 
@@ -41,6 +41,9 @@ describe('the law on the phone', () => {
     ['一个人能不能去检查', '生态环境行政处罚办法第十条'],
     ['查封最长多久', '查封扣押办法第十五条'],
     ['过了几年就不能罚了', '生态环境法典第一千零五十四条'],
+    ['当场能罚多少钱', '行政处罚法第五十一条'],
+    ['当场收缴罚款最多多少', '行政处罚法第六十八条'],
+    ['立案以后多少天内要作出处罚决定', '行政处罚法第六十条'],
   ])('answers %s', (question, article) => {
     const questions = JSON.parse(readFileSync(`${law}../src/Qingjian.Matters/Handbook/everyday-questions.json`, 'utf8')) as Schemas['EverydayQuestion'][]
     const { hits } = searchOf(texts, text => !text.inForceUntil, { questions })(question)
@@ -51,6 +54,48 @@ describe('the law on the phone', () => {
     const table = { number: null, label: '一级A', heading: '', paragraphs: ['氨氮 5 mg/L'] }
     const standard = { ...texts[0]!, id: 'GB 18918', title: '城镇污水处理厂', names: ['污水厂'], articles: [table] }
     expect(searchOf([...texts, standard], () => true)('污水厂氨氮标准是多少').hits[0]!.article).toBe(table)
+  })
+
+  type Limits = { id: string, title: string, supplements?: string, categories?: { category: string, limits?: { pollutant: string, limit?: string }[] }[] }
+  const limits = read<Limits>('limits')
+  const pollutants: Record<string, string> = { a21026: '二氧化硫', a21002: '氮氧化物' }
+  /** A shipped standard with its tables, much as the handbook holds it. */
+  function shipped(id: string, words: string[] = []) {
+    const parts = limits.filter(file => (file.supplements ?? file.id) === id)
+    const articles = parts.flatMap(file => file.categories ?? []).map(({ category, limits: lines = [] }) =>
+      ({ number: null, label: category, heading: '', paragraphs: lines.map(line => `${pollutants[line.pollutant] ?? line.pollutant} ${line.limit}`) }))
+    return { ...texts[0]!, id, title: parts.find(file => file.id === id)!.title, names: words, articles }
+  }
+
+  it('puts an amended table before the one that it replaces', () => {
+    const ask = searchOf([...texts, shipped('GB 29620-2013', ['砖厂'])], () => true)
+    for (const query of ['砖厂烟囱二氧化硫多少算超标', '人工干燥及焙烧 二氧化硫 限值', '焙烧 二氧化硫']) {
+      const [first, second] = ask(query).hits.filter(hit => hit.article.number === null)
+      expect([first!.article.paragraphs[1], second!.article.paragraphs[1]], query).toEqual(['二氧化硫 150', '二氧化硫 300'])
+      expect([amendmentOf(first!), amendmentOf(second!)]).toEqual([undefined, first!.article])
+    }
+  })
+
+  it('takes exactly those tables for replaced which the law files say are', () => {
+    const changes = read<{ changes: { standard: string, moves?: { from: string, to: string }[] }[] }>('standard-changes').flatMap(file => file.changes)
+    const moves = changes.flatMap(change => (change.moves ?? []).map(move => [change.standard, move.from, move.to].join()))
+    const standards = limits.filter(file => file.categories && !file.supplements).map(file => shipped(file.id))
+    const replaced = standards.flatMap(text => text.articles.filter(article => amendmentOf({ text, article }))
+      .map(article => [text.id, article.label, amendmentOf({ text, article })!.label].join()))
+    expect(moves).not.toEqual([])
+    expect(new Set(replaced)).toEqual(new Set(moves))
+  })
+
+  it('puts the tables first whose label matches the question', () => {
+    const ask = searchOf([...texts, shipped('GB 13271-2014')], () => true)
+    expect(ask('燃气锅炉氮氧化物限值是多少').hits.slice(0, 3).map(hit => hit.article.label)).toEqual(['锅炉-在用燃气', '锅炉-新建燃气', '锅炉-燃气(特别)'])
+    expect(ask('新建燃煤锅炉二氧化硫限值').hits[0]!.article.label).toBe('锅炉-新建燃煤')
+  })
+
+  it('puts the code before a regulation that punishes the same act', () => {
+    const violations = ['建设项目环境保护管理条例第23条', '生态环境法典第1100条'].map(article => ({ name: '未验先投', article, words: ['没验收', '验收 投产'] }))
+    const { hits } = searchOf(texts, text => !text.inForceUntil, { violations })('环保设施没验收就投产了')
+    expect(hits.slice(0, 2).map(hit => hit.article.number)).toEqual([1100, 23])
   })
 
   it('finds every article by its own citation', () => {

@@ -59,19 +59,37 @@ function shareCovered(runs: readonly string[], occurs: (term: string) => boolean
   return marks.filter(Boolean).length / marks.length
 }
 
+/** The table by which an amendment has replaced this one. Its label is that of the old table, with the amendment's year added. */
+export function amendmentOf({ text, article }: Hit) {
+  if (article.number !== null) return undefined
+  const category = article.label.replace('(特别)', '')
+  return text.articles.find(other => other.label.includes('修改单') && other.label.replace(/\(\d+年修改单\)|，\d+年修改单/, '') === category && other !== article)
+}
+
+/** The pairs of the query that can tell the tables of a standard apart: those that name neither the standard nor a pollutant. */
+function categoryTermsOf(query: string, text: Statute) {
+  const pollutants = text.articles.flatMap(table => table.paragraphs.map(line => line.split(' ')[0]))
+  const common = normalise([text.title, ...text.names, ...pollutants, '颗粒物 限值'].join(' '))
+  const isCommon = (at: number) => at >= 0 && at + 2 <= query.length && common.includes(query.slice(at, at + 2))
+  const rest = query.replace(/./g, (character, at: number) => isCommon(at - 1) || isCommon(at) ? ' ' : character)
+  return runsOf(rest).flatMap(pairsOf).filter(term => term.length > 1 || term < '\u3400')
+}
+
 /** Puts the tables of limits before the articles, and the best table of each standard before the second of any, so that no standard fills the screen.
- * All tables of a standard that the query names come first and in their own order, so that no single class passes for the answer. */
+ * All tables of a standard that the query names come first, so that no single class passes for the answer. Among them, those whose label matches the query
+ * lead, replaced ones come last, and the others keep their own order. */
 function putTablesFirst(hits: readonly Hit[], query: string) {
   const tables = hits.filter(hit => hit.article.number === null)
   const best = tables[0]
   const names = best ? [...best.text.names, ...runsOf(best.article.label).flatMap(pairsOf)] : []
   const isNamed = names.some(name => name.length > 1 && query.includes(normalise(name)))
-  const ranked = tables.map((hit, at) => ({
-    hit,
-    rank: isNamed && hit.text === best!.text ? hit.text.articles.indexOf(hit.article) - hit.text.articles.length
-      : tables.slice(0, at).filter(earlier => earlier.text === hit.text).length,
-  }))
-  return [...ranked.sort((one, other) => one.rank - other.rank).map(each => each.hit), ...hits.filter(hit => hit.article.number !== null)]
+  const terms = best ? categoryTermsOf(query, best.text) : []
+  const fitOf = (hit: Hit) => amendmentOf(hit) ? -1 : terms.filter(term => normalise(hit.article.label).includes(term)).length
+  const placeOf = (hit: Hit) => hit.text.articles.indexOf(hit.article)
+  const named = tables.filter(hit => isNamed && hit.text === best!.text).sort((one, other) => fitOf(other) - fitOf(one) || placeOf(one) - placeOf(other))
+  const others = tables.filter(hit => !named.includes(hit))
+    .map((hit, at, all) => ({ hit, rank: all.slice(0, at).filter(earlier => earlier.text === hit.text).length }))
+  return [...named, ...others.sort((one, other) => one.rank - other.rank).map(each => each.hit), ...hits.filter(hit => hit.article.number !== null)]
 }
 
 /** Returns a function that searches the texts. It ranks as the server does (`SearchStatutes`), with texts in force today first. A phone scans a few thousand
@@ -89,8 +107,8 @@ export function searchOf(texts: readonly Statute[], isInForce: (text: Statute) =
   })
   type Entry = typeof allEntries[number]
   const meanLength = sum(allEntries.map(each => each.body.length)) / allEntries.length
-  // A table that has ended keeps its place with its notice, or the limits of another standard would pass for the answer.
-  const keepsPlace = (hit: Hit) => hit.article.number === null || isInForce(hit.text)
+  // A table that has ended keeps its place with its notice, or the limits of another standard would pass for the answer, unless its amendment is here.
+  const keepsPlace = (hit: Hit) => hit.article.number === null ? !amendmentOf(hit) : isInForce(hit.text)
   const inForceFirst = (hits: Hit[]) => [...hits.filter(keepsPlace), ...hits.filter(hit => !keepsPlace(hit))]
   // The law's name must match exactly: 海洋环境保护法 is not 环境保护法.
   const citedBy = (citation: string) => citationsIn(citation).map(({ law, number }) => ({
@@ -166,7 +184,9 @@ export function searchOf(texts: readonly Statute[], isInForce: (text: Statute) =
       const words = sum(count.map((times, at) => rarity[at]! * times / (times + 0.3 + 0.9 * body.length / meanLength))) / sum(rarity)
       const unbroken = runs.filter(run => body.includes(run)).length / runs.length
       const namesStandard = isTable ? shareCovered(runs, term => about.includes(term)) + (wantsLimit ? shareCovered(runs, has) : 0) : 0
-      const score = words + unbroken / 2 + (cause?.weight ?? 0) + answer + 2 * namesStandard
+      // Where the code and a regulation punish the same act, the code prevails.
+      const byCode = cause && text.title.endsWith('法典') ? 0.05 : 0
+      const score = words + unbroken / 2 + (cause?.weight ?? 0) + byCode + answer + 2 * namesStandard
       return [{ hit: { text, article, causes: cause?.causes }, fits: whole || !!cause || answer > 0, score }]
     })
     const partly = !scored.some(each => each.fits)
