@@ -62,7 +62,7 @@ internal static class Addresses
         yield return "清鉴正在运行。";
         yield return $"网页地址：{string.Join(" 或 ", pages)}";
         if (Uri.TryCreate(pages[0], UriKind.Absolute, out var first) && first.IsLoopback)
-            yield return "这个地址只有服务器自己能打开。办公电脑要访问，请执行 sudo qingjian setup；已经设了反向代理的，请用代理的地址。";
+            yield return "这个地址只有服务器自己能打开。办公电脑要访问，请执行 sudo qingjian setup；如已设置反向代理，请使用代理的地址。";
         foreach (var entrance in EntrancesOf(app))
         {
             yield return "";

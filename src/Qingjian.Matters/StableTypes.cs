@@ -10,7 +10,7 @@ internal sealed record StableClueRequest(
     [FormField<Clue>] string SourceCode,
     [FormField("来源细分", Optional = true)] string? SourceSubcode,
     [FormField<Clue>] DateTimeOffset FoundAt,
-    [FormField<Clue>("被反映的企业", Optional = true, Hint = "可输入部分名称、拼音首字母、统一社会信用代码。不在库中的，留空后填写下方的对象。")]
+    [FormField<Clue>("被反映的企业", Optional = true, Hint = "可输入部分名称、拼音首字母、统一社会信用代码。如不在库中，请留空并填写下方的对象。")]
         string? EnterpriseId,
     [FormField("排放口", Optional = true, Hint = "同一排放口在办的线索将自动关联。", Example = "不指明")] string? OutletId,
     [FormField<Clue>("被反映对象", Optional = true, Example = "单位、个人或地点")] string? Target,

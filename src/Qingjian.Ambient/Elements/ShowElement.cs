@@ -34,7 +34,7 @@ internal static class ShowElement
     {
         var kind = asked.Kind?.Value ?? SiteKind.Noise;
         if (kind is SiteKind.Air or SiteKind.Water)
-            return Refusal.OfField("element-elsewhere", "kind", "空气和地表水另有专门的评价，请选择其他要素。");
+            return Refusal.OfField("element-elsewhere", "kind", "空气和地表水请在各自页面查看评价，此处请选择其他要素。");
         var network = factors.GetNetwork(kind);
         var isSampled = network.EveryHours is null;
         var (defaultDays, max) = isSampled ? (DaySpan.MaxSampleDays / 4, DaySpan.MaxSampleDays) : (DefaultDays, DaySpan.MaxHourlyDays);

@@ -5,7 +5,7 @@ internal sealed class ReviseOfficialForecast(ForecastReader reader) : EntityActi
 {
     internal sealed record Request(
         long Version,
-        [FormField("理由", Hint = "地区、日期、发布单位或发布时间填错的，请撤回后重新录入")] string Reason,
+        [FormField("理由", Hint = "如地区、日期、发布单位或发布时间填写有误，请撤回后重新录入")] string Reason,
         [FormField<ForecastReader.Line>(Optional = true, Example = "例如：80-110")] string? Range = null,
         [FormField<ForecastReader.Line>(Optional = true, Hint = "不填则按AQI范围定级", Example = "例如：良-轻度")] string? Grade = null,
         [FormField<ForecastReader.Line>(Optional = true)] string? Primary = null,

@@ -15,7 +15,7 @@ internal static class QualityModule
             .AddScoped<SuspectMatters>()
             .AddSingleton<AreaAir>()
             .AddWorkflow<AmbientDb, DustPeriod>(DustPeriodStateMachine.Table)
-            .Corrects<DustPeriod>(it => it.NotCorrected("日期、范围或依据有误的，请撤销扣除后重新登记。").WithdrawnBy("cancel"));
+            .Corrects<DustPeriod>(it => it.NotCorrected("如日期、范围或依据有误，请撤销扣除后重新登记。").WithdrawnBy("cancel"));
         return services.AddScoped<IDataset, AirDaySet>().AddScoped<IDataset, WaterMonthSet>().AddRecurring<KeepSiteDays>(KeepSiteDays.Every);
     }
 

@@ -44,7 +44,7 @@ internal static class RegisterSite
                         or
                         (SiteKind.Soil, >= SiteZone.Paddy and <= SiteZone.OtherLand)
                 ? null
-                : Refusal.OfField("site-zone", "zone", "声环境点位请选择声功能区，土壤点位请选用地类型，其他点位不填。");
+                : Refusal.OfField("site-zone", "zone", "声环境点位请选择声功能区，土壤点位请选择用地类型，其他点位无需填写。");
         }
 
         public Site ToSite() =>

@@ -9,7 +9,7 @@ internal sealed class UndoSites : UndoRule
 
     public override IReadOnlyList<Reference> References =>
         [
-            new("ambient_site_values", "site_id", Why: "该点位已经有数据；数据也是导入的，请先撤销相应的导入。"),
+            new("ambient_site_values", "site_id", Why: "该点位已经有数据；如数据也是导入的，请先撤销相应的导入。"),
             new("ambient_quality_target", "subject", Why: "已经为其设定目标。"),
             new("ambient_site_day", "site_id", ReferenceWay.GoesAlong),
             new("ambient_site_change", "site_id", ReferenceWay.Logged),

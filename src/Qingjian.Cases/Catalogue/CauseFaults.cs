@@ -155,7 +155,7 @@ internal sealed partial class CauseFaults(CauseCatalogue catalogue, Func<string,
     private static string? CheckFine(StatutoryFine fine) =>
         !NeedsBaseName(fine) && !FixedBaseKinds.Contains(fine.Basis) ? "请选择计算方式。"
         : NeedsBaseName(fine) && fine.Of is not { Length: <= 60 } ? "请填写计算基数或单位，例如“违法所得”或“台”。"
-        : fine.Max is null ? "请填写最高额；数额固定的，最低额和最高额填同一个数。"
+        : fine.Max is null ? "请填写最高额；如数额固定，最低额和最高额请填写同一个数。"
         : !IsBounded(fine) ? "的数额应当大于零，不超过10亿元。请核对单位。"
         : fine.Min > fine.Max || fine.Least > fine.Most ? "的最低额高于最高额，请核对。"
         : null;

@@ -11,7 +11,7 @@ internal sealed class AnswerObjectionToDemand(CaseServices services, Enforcement
     internal sealed record Request(
         long Version,
         [FormField("复核意见", MaxLength = 2000, Hint = "当事人可以看到，并写入强制执行申请书")] string Reason,
-        [FormField("事实、理由成立，予以采纳", Optional = true, Hint = "采纳后请补登漏登的缴款；决定有误的，报负责人变更或撤销")] bool Accepted = false,
+        [FormField("事实、理由成立，予以采纳", Optional = true, Hint = "采纳后请补登漏登的缴款；如决定有误，请报负责人变更或撤销")] bool Accepted = false,
         [FormField("采纳后应缴数额不变的理由", Optional = true, Hint = "仅在采纳的申辩不影响数额时填写")] string? WhyUnchanged = null
     ) : IRequest, IHasReason;
 

@@ -48,9 +48,9 @@ internal sealed class ApproveDeferral(CaseServices services, Debts debts, CourtW
                 ? $"各期合计 {sum} 元，应等于尚欠罚款 {it.Debt.Principal} 元；延期、分期不减免罚款。"
                 : null
         ),
-        PlanRule("各期在申请之后，逐期递增", "", it =>
+        PlanRule("各期缴款日期不早于申请日期，且按先后排列", "", it =>
             it.Steps[0].On < it.Asked.AppliedOn || it.Steps.Zip(it.Steps.Skip(1)).Any(pair => pair.Second.On <= pair.First.On)
-                ? "各期日期须在申请之后，并且逐期递增。"
+                ? "各期缴款日期不得早于申请日期，且须按先后排列。"
                 : null
         ),
         PlanRule("各期都不早于决定书确定的缴纳期限", "行政处罚法第六十七条、第七十二条", it =>

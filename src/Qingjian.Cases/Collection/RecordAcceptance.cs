@@ -10,7 +10,7 @@ internal sealed class RecordAcceptance(CaseServices services, Debts debts) : Cas
         long Version,
         [FormField("受理日期", NotFuture = true, Code = "court-day")] DateOnly On,
         [FormField("案号", MaxLength = 60)] string Number,
-        [FormField("法院通知听取意见", Optional = true, Hint = "听取意见的，裁定期限按行政强制法第五十八条计算")] bool HearsOpinions = false
+        [FormField("法院通知听取意见", Optional = true, Hint = "如法院听取意见，裁定期限按行政强制法第五十八条计算")] bool HearsOpinions = false
     ) : IRequest;
 
     protected override Task<bool> IsOffered(CaseWork work) => PassesRules(work);

@@ -8,7 +8,7 @@ internal sealed class RecordRuling(CaseServices services, Debts debts, FileStore
 {
     internal sealed record Request(
         long Version,
-        [FormField("裁定结果", Hint = "不予执行、终结执行的，未缴的款项自裁定之日起核销；对不予执行申请复议的，复议期间不核销")] RulingResult Result,
+        [FormField("裁定结果", Hint = "如裁定不予执行或终结执行，未缴的款项自裁定之日起核销；如对不予执行申请复议，复议期间不核销")] RulingResult Result,
         [FormField("裁定日期", NotFuture = true, Code = "court-day")] DateOnly On,
         [FormField("裁定书文号", MaxLength = 60)] string Number,
         [FormField("裁定的理由", MaxLength = 1000)] string Reason,

@@ -82,7 +82,7 @@ internal sealed class CorrectCase(CaseServices services, Debts debts)
             foreach (var (name, was, now) in sums.Where(each => each.Was != each.Now))
                 correction.NoteConsequence(name, $"截至今天，由 {was} 元改为 {now} 元");
             if (before != after && caseFile.Execution?.DemandPaperId is not null)
-                correction.NoteUnchanged("催告书和强制执行申请书", "写的是更正前的数额，请“补正文书”；已经申请的，书面告知法院");
+                correction.NoteUnchanged("催告书和强制执行申请书", "写的是更正前的数额，请“补正文书”；如已经申请，请书面告知法院");
             if (before != after && caseFile.Refunds.Count > 0)
                 correction.NoteUnchanged("已登记的退款", "不变，请核对是否多退");
             correction.NoteConsequence("罚没台账和统计", "按更正后的日期和数额重算");

@@ -120,7 +120,7 @@ internal sealed class CorrectSeizure(MattersDb db, Rulebook book, MeasureLaw law
                 Redating.RecordEnd(backfill, done, approved);
         }
         if (OnSite.IsBeforeApproval(at, procedure.ApprovedAt) && !OnSite.IsBeforeApproval(was, procedure.ApprovedAt))
-            correction.NoteUnlawful("审批", "实施早于负责人批准，仅限情况紧急时（行政强制法第十九条）。请在理由中写明当时的情况");
+            correction.NoteUnlawful("审批", "实施早于负责人批准，仅限情况紧急时（行政强制法第十九条）。请在理由中说明当时的情况");
         if (procedure.HaltedOn is not null && day != BeijingTime.DayOf(was))
             correction.NoteConsequence("停止排污的日期", $"改为{BeijingTime.InChinese(day)}；如有按日连续处罚，请在该案“重新计罚”");
         return redating.MoveStart(term, day) ?? await ApplyTerm(correction, term, law);

@@ -16,7 +16,7 @@ namespace Qingjian.Cases.Corrections;
 [Issues(PaperCode.ProofOfService)]
 internal sealed class CorrectService(CaseServices services, Debts debts, Rulebook book, MeasureLaw law)
 {
-    private const string OnPaperOnly = "请在案件中用“补正文书”补正送达回证，写明实际的日期。";
+    private const string OnPaperOnly = "请在案件中用“补正文书”补正送达回证，填写实际的日期。";
 
     // The clocks that start when a paper is served. Other clocks start when it is made.
     private static readonly string[] ServiceClockKeys =

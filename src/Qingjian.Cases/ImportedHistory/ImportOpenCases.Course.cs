@@ -65,7 +65,7 @@ internal sealed partial class ImportOpenCases
     }
 
     private static TemplateColumn StepColumn =>
-        new(Step, "告知书已制作、尚未送达的，填案件审查。如已经举行听证，请在原渠道作出决定后按“已作决定”导入。", Required: true, Width: 14)
+        new(Step, "如告知书已制作但尚未送达，请填写案件审查。如已经举行听证，请在原渠道作出决定后按“已作决定”导入。", Required: true, Width: 14)
         {
             Also = ["案件状态", "办理阶段", "阶段", "状态"],
             Offers = [.. OfferedStates.Select(each => each.InChinese())],
@@ -84,7 +84,7 @@ internal sealed partial class ImportOpenCases
             new(NoticeNumber, "事先告知书已经送达时必填。", Width: 24),
             new(Notified, "陈述申辩和申请听证的期限从这天起算。", Width: 12),
             new(HearingOffered, "告知书已经送达、尚未决定时必填。", Choices: Cells.YesNo, Width: 10),
-            new(Statement, "告知以后各环节必填：写明当事人的意见，没有提出的填“无”。文书据此表述。", Width: 40),
+            new(Statement, "告知以后各环节必填：请填写当事人的意见，如未提出，请填“无”。文书据此表述。", Width: 40),
             new(Stated, "有陈述申辩时必填。", Width: 12),
             new(HearingAsked, "申请了听证、尚未举行时填写。", Width: 12),
             new(Number, "已作决定以后各环节必填。", Width: 24),
@@ -130,7 +130,7 @@ internal sealed partial class ImportOpenCases
         if (state == CaseState.UnderReview)
             RejectLaterCells(cells, state.Value, Notified);
         else if (state != CaseState.Notified && cells.Optional(Notified) is null)
-            cells.AddFault(Notified, "请填写告知书送达日期；尚未告知的，当前环节请填写案件审查。");
+            cells.AddFault(Notified, "请填写告知书送达日期；如尚未告知，当前环节请填写案件审查。");
         return state == CaseState.UnderReview ? progress with { Report = report } : ReadNotice(cells, progress with { Report = report }, reported);
     }
 
@@ -214,7 +214,7 @@ internal sealed partial class ImportOpenCases
         if (penalty.IsNone() != noPenalty)
             cells.AddFault(
                 Yuan,
-                noPenalty ? "不予处罚决定不应有处罚，请核对文号。" : "请填写罚款金额或其他处罚。拟不予处罚的，当前环节请填写调查取证，在本系统提交调查报告。"
+                noPenalty ? "不予处罚决定不应有处罚，请核对文号。" : "请填写罚款金额或其他处罚。如拟不予处罚，当前环节请填写调查取证，在本系统提交调查报告。"
             );
         return penalty;
     }
@@ -244,7 +244,7 @@ internal sealed partial class ImportOpenCases
         else if (clockRuns && answer is DeadlineAnswer.Known(var limit) && limit.End < Db.Today)
             cells.Note(
                 Filed,
-                $"办案期限已于{BeijingTime.InChinese(limit.End)}届满，导入后显示为逾期。批准过延期的请填写{Extended}；不计入期限的时间在案件页登记。"
+                $"办案期限已于{BeijingTime.InChinese(limit.End)}届满，导入后显示为逾期。如批准过延期，请填写{Extended}；不计入期限的时间在案件页登记。"
             );
         return days;
     }

@@ -204,7 +204,7 @@ internal sealed partial class ImportOpenCases(
             if (one.Card is null)
                 cells.AddFault(
                     Officers,
-                    $"人员名录中没有在岗的“{one.Name}”，或有多人同名。请先登记人员；同名的写成“姓名（机构简称）”；已经调离的请改填接手的人。"
+                    $"人员名录中没有在岗的“{one.Name}”，或有多人同名。请先登记人员；如有同名，请写成“姓名（机构简称）”；如已经调离，请改填接手的人。"
                 );
             else if ((await people.MayEnforceAt(one.Id, Db.Now, division, ct)).Try(out var officer, out var why))
                 roles.Add(new(officer.PersonId, officer.Name, CaseRoleKind.Investigator, officer.CertificateNumber, officer.JobTitle, filed ?? Db.Today));

@@ -63,7 +63,7 @@ internal abstract partial class PastCases(PastImportServices office, Workflow<Ca
         new(PartyType, hint, Width: 10) { Also = ["行政相对人类别", "CF_XDR_LB"], Offers = ["单位", "个人"] };
 
     protected static TemplateColumn FactsColumn =>
-        new(Facts, "有超标倍数的请填写，如“超标0.8倍”。", Required: true, Width: 50) { Also = ["主要违法事实", "违法行为", "处罚事由", "CF_SY"] };
+        new(Facts, "如有超标倍数，请填写，例如“超标0.8倍”。", Required: true, Width: 50) { Also = ["主要违法事实", "违法行为", "处罚事由", "CF_SY"] };
 
     protected static IEnumerable<TemplateColumn> FineColumns(string hint) =>
         [

@@ -71,7 +71,7 @@ internal sealed class OfferSourceFile(
         if (!isVisible)
             return Refusal.NotFound;
         if (it is null)
-            return Refusal.Of("source-filed", "当事人已经有档案，或本案不能建档。请刷新页面。");
+            return Refusal.Of("source-filed", "当事人已经有档案，或本案不符合建档条件。请刷新页面后查看。");
         if (!CanOpenFile(it))
             return Refusal.OfCaller("source-register", "档案由承办人、负责人或管理污染源档案的人员建立。");
         if (FormFields.Validate(request) is { } fault)
@@ -93,7 +93,7 @@ internal sealed class OfferSourceFile(
             work.AddHistory($"归入{name = known.Name}的档案");
         }
         else if ((await sources.AllEnterprises(work.Cancellation)).Any(each => UserInput.NameKey(each.Name) == UserInput.NameKey(name)))
-            return Refusal.OfField("source-known", "name", $"“{name}”已经有档案；如确为另一处，请在名称中写明位置。");
+            return Refusal.OfField("source-known", "name", $"“{name}”已经有档案；如确为另一处，请在名称中注明位置。");
         else
             work.AddHistory($"建立{name}的档案").Publish(await BuildSourceFound(it, sourceId, name, request, work.Cancellation));
 

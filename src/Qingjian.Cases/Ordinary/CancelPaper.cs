@@ -7,7 +7,7 @@ internal sealed class CancelPaper(CaseServices services) : PaperAction<ReasonReq
 {
     protected override Rule<CaseWork>[] PaperRules =>
         [
-            new("paper-served", "文书尚未送达", "", it => it.Sheet.Service is not null, "文书已经送达，不得作废；文字有误的请制作补正书。"),
+            new("paper-served", "文书尚未送达", "", it => it.Sheet.Service is not null, "文书已经送达，不得作废；如文字有误，请制作补正书。"),
             new("paper-cancelled", "文书没有作废", "", it => it.Sheet.CancelledReason is not null, "该文书已作废。"),
             new("paper-internal", "是责令改正、告知、听证通知或者催告的文书", "", it =>
                 it.Sheet
@@ -21,7 +21,7 @@ internal sealed class CancelPaper(CaseServices services) : PaperAction<ReasonReq
                             or PaperCode.PaymentDemand
                         )
                     } paper
-                    ? $"《{paper.Title}》是已完成步骤的记录，不能作废；需要更改的请退回重新办理。"
+                    ? $"《{paper.Title}》是已完成步骤的记录，不能作废；如需要更改，请退回重新办理。"
                     : null
             ),
         ];

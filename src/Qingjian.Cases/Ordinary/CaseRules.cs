@@ -145,7 +145,7 @@ internal static class CaseRules
         "每项违法行为都选定了法律依据",
         "生态环境行政处罚办法第七条、第三十八条",
         one => one.Law is null,
-        "尚未选定法律依据。请先在“法律依据”中核对候选依据、选定并写明理由。"
+        "尚未选定法律依据。请先在“法律依据”中核对候选依据、选定并填写理由。"
     )
     {
         MustKeepHolding = true,
@@ -214,7 +214,7 @@ internal static class CaseRules
             "当事人的每条意见都写明采纳与否的理由",
             "生态环境行政处罚办法第四十五条",
             all => all.Any(each => string.IsNullOrWhiteSpace(each?.Argument) || string.IsNullOrWhiteSpace(each.Reason)),
-            "每条意见均须写明内容和采纳与否的理由。"
+            "每条意见均须填写内容和采纳与否的理由。"
         )
         {
             Field = field,

@@ -61,7 +61,7 @@ internal class CorrectPaper(CaseServices services) : PaperAction<CorrectPaper.Re
             "不是补正书本身",
             "",
             it => it.Sheet.Code is PaperCode.Correction or PaperCode.InternalCorrection,
-            "补正书有误的，请再次补正原文书。"
+            "如补正书有误，请再次补正原文书。"
         ),
     ];
 
@@ -108,8 +108,8 @@ internal class CorrectPaper(CaseServices services) : PaperAction<CorrectPaper.Re
 
     private static string DescribeLawfulWay(Paper paper) =>
         paper.IsDecision() || paper.Code == PaperCode.SpotPenaltyDecision
-            ? "决定确有错误的，请“撤销决定”后重新办理；只需降低数额的，请“变更决定”。"
-            : "内容确有错误的，请作废尚未送达的文书，或者退回后重新办理。";
+            ? "如决定确有错误，请“撤销决定”后重新办理；如只需降低数额，请“变更决定”。"
+            : "如内容确有错误，请作废尚未送达的文书，或者退回后重新办理。";
 
     private static async Task<List<string>> ListFileTexts(CaseWork work)
     {

@@ -26,11 +26,11 @@ internal class ServePaper(CaseServices services, Rulebook book, FileStore files)
         [FormField("送达地点", From = PartyFact.ServicePlace)] string Place,
         [FormField("收到日期", Hint = "陈述申辩、缴款、复议、诉讼等期限自该日的次日起算。", From = PartyFact.ServiceDay)] DateOnly ReceivedOn,
         [FormField("见证人", Optional = true, Hint = "留置送达须有见证人，或上传照片、录像。")] string? Witness,
-        [FormField("拒收理由", Optional = true, Hint = "留置送达时填写。催告书未能直接送达的，填写原因。")] string? RefusalReason,
+        [FormField("拒收理由", Optional = true, Hint = "留置送达时填写。如催告书未能直接送达，请填写原因。")] string? RefusalReason,
         [FormField(
             "送达凭证",
             Optional = true,
-            Hint = "签名的回证、留置的影像、邮寄回执、电子送达的截屏或刊登的公告。空白回证在文书旁下载。直接送达的可以事后上传，上传以前显示为“缺送达凭证”。"
+            Hint = "签名的回证、留置的影像、邮寄回执、电子送达的截屏或刊登的公告。空白回证在文书旁下载。如直接送达，可以事后上传，上传以前显示为“缺送达凭证”。"
         )]
             string? ProofFileId,
         long Version,

@@ -67,7 +67,7 @@ internal abstract class BeginRemedy<TRequest>(CaseServices services, Debts debts
                 LastDay(it.Case, await debts.LoadClocks(it.Case, it.Work.Cancellation)) is var (last, article)
                 && it.Request.AppliedOn > last
                 && string.IsNullOrWhiteSpace(it.Request.LateReason)
-                    ? $"{Kind.InChinese()}的期限已于{BeijingTime.InChinese(last!.Value)}届满（{article}）。请核对日期；确已受理的，写明逾期受理的理由，答复时可以提出异议。"
+                    ? $"{Kind.InChinese()}的期限已于{BeijingTime.InChinese(last!.Value)}届满（{article}）。请核对日期；如确已受理，请填写逾期受理的理由，答复时可提出异议。"
                     : null
             )
             {

@@ -18,9 +18,10 @@ internal sealed class ChangeDecision(CaseServices services, UndoDecisionEffects 
         long Version,
         [FormField("纠错原因")] UndoneGround Ground,
         [FormField("变更的事实和理由", MaxLength = 2000)] string Reason,
-        [FormField("变更后的罚款（元）", Optional = true, Hint = "不变的无需填写；不再罚款的填0")] Money? Fine = null,
-        [FormField("变更后没收的违法所得（元）", Optional = true, Hint = "不变的无需填写")] Money? Confiscated = null,
-        [FormField("减轻处罚的法定情形", Optional = true, MaxLength = 500, Hint = "罚款低于法定最低额的填写，写入变更决定书")] string? Mitigation = null,
+        [FormField("变更后的罚款（元）", Optional = true, Hint = "如不变，无需填写；如不再罚款，请填0")] Money? Fine = null,
+        [FormField("变更后没收的违法所得（元）", Optional = true, Hint = "如不变，无需填写")] Money? Confiscated = null,
+        [FormField("减轻处罚的法定情形", Optional = true, MaxLength = 500, Hint = "如罚款低于法定最低额，请填写，内容将写入变更决定书")]
+            string? Mitigation = null,
         [FormField(IHasApprovalItems.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
     ) : IHasApprovalItems, IHasReason;
 

@@ -18,8 +18,8 @@ internal sealed class ConcludeRemedy(CaseServices services, Debts debts, FileSto
         [FormField<Remedy>] string Reason,
         [FormField("决定书、判决书或裁定书")] IReadOnlyList<string> FileIds,
         [FormField("纠错原因", Optional = true, Hint = "变更、撤销、确认违法或无效时必填")] UndoneGround? Ground = null,
-        [FormField("变更后的罚款（元）", Optional = true, Hint = "结果为变更时填写；不再罚款的填0")] Money? Fine = null,
-        [FormField("变更后没收的违法所得（元）", Optional = true, Hint = "不变的无需填写")] Money? Confiscated = null
+        [FormField("变更后的罚款（元）", Optional = true, Hint = "结果为变更时填写；如不再罚款，请填0")] Money? Fine = null,
+        [FormField("变更后没收的违法所得（元）", Optional = true, Hint = "如不变，无需填写")] Money? Confiscated = null
     ) : IRequest, IHasReason;
 
     protected override async Task<Refusal?> Execute(Remedy procedure, Request request, CaseWork work)

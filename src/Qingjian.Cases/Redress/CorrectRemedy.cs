@@ -82,7 +82,7 @@ internal sealed class CorrectRemedy(CaseServices services, Debts debts, Rulebook
         }
         if (procedure.Outcome == RemedyOutcome.Changed)
             correction.NoteConsequence("变更后的缴款通知", "作废；如已经公开，请按待办撤回公开");
-        correction.NoteUnchanged("此后的催告、强制执行申请和缴款", "不变；实际结果是撤销或变更而已经申请执行的，请书面告知法院");
+        correction.NoteUnchanged("此后的催告、强制执行申请和缴款", "不变；如实际结果是撤销或变更，且已经申请执行，请书面告知法院");
         return correction.Work.RunAction<Remedy, ReopenRemedy, EmptyRequest>(procedure, new(procedure.Version));
     }
 

@@ -41,7 +41,7 @@ internal sealed class RecordOwnCorrection(CaseServices services) : EndReviewAppl
     internal sealed record Request(
         long Version,
         [FormField("告知申请人和复议机关的日期", NotFuture = true, Code = "remedy-day")] DateOnly On,
-        [FormField("纠正和告知的情况", MaxLength = 1000, Hint = "申请人仍坚持申请的，应当告知其向复议机关申请")] string Reason
+        [FormField("纠正和告知的情况", MaxLength = 1000, Hint = "如申请人仍坚持申请，应当告知其向复议机关申请")] string Reason
     ) : IRequest, IHasReason;
 
     protected override Task<Refusal?> Guard(ReviewApplication procedure, CaseWork work) =>

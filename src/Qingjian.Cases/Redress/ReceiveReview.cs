@@ -13,7 +13,7 @@ internal sealed class ReceiveReview(CaseServices services) : CaseAction<ReceiveR
             "收到申请的日期",
             NotFuture = true,
             Code = "remedy-day",
-            Hint = "当事人向本机关提交申请时在此登记；复议机关已经受理的，请使用“登记行政复议”"
+            Hint = "当事人向本机关提交申请时在此登记；如复议机关已经受理，请使用“登记行政复议”"
         )]
             DateOnly On,
         [FormField<ReviewApplication>] string Claim,

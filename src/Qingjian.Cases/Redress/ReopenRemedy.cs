@@ -40,16 +40,16 @@ internal sealed class ReopenRemedy(CaseServices services, Debts debts) : SubProc
         procedure.Outcome switch
         {
             RemedyOutcome.HeldUnlawful => "实际是维持的，照常执行，并在本局网站重新公开；"
-                + "实际是撤销或变更的，请负责人在案件中“撤销决定”或“变更决定”，理由中注明该文书。",
+                + "如实际结果是撤销或变更，请负责人在案件中“撤销决定”或“变更决定”，理由中注明该文书。",
             RemedyOutcome.Changed => "实际是撤销或数额更低的，缴款通知送达后，由负责人在案件中“撤销决定”或“变更决定”；"
-                + "实际是维持或数额更高的，请勿登记退款，按原文书在本系统以外催缴。",
-            _ => "实际是责令重作的，请负责人在案件中“重新调查”；"
-                + "实际是维持或变更的，决定仍然有效：请勿登记退款，请勿重新处罚，按原文书在本系统以外催缴、申请执行和公开。",
+                + "如实际结果是维持或数额更高，请勿登记退款，按原文书在本系统以外催缴。",
+            _ => "如实际结果是责令重作，请负责人在案件中“重新调查”；"
+                + "如实际结果是维持或变更，决定仍然有效：请勿登记退款，请勿重新处罚，按原文书在本系统以外催缴、申请执行和公开。",
         };
 
     private static string? CheckCanReopen(Remedy procedure, Case caseFile)
     {
-        const string note = "请在此处更正“主要理由”，写明文书上的实际结果";
+        const string note = "请在此处更正“主要理由”，填写文书上的实际结果";
         if (!CorrectRemedy.LeftDecisionStanding(procedure))
             return RestoreDecision.DescribeObstacle(procedure, caseFile) is { } obstacle
                 ? $"{obstacle}，该结果不能撤回。{note}。{DescribeAlternative(procedure)}"

@@ -169,7 +169,7 @@ internal sealed class DecideOnSpot(
                 "不当场认定超标",
                 "行政处罚法第五十一条",
                 it => ElementLaw.Exceeds.IsMatch($"{it.Ask.Facts}。{ListBases(it.Draft).FirstOrDefault(each => each.Key == it.Ask.BasisKey)?.Title}"),
-                "超标须由监测报告或经过审核的自动监测数据证明，不能当场认定。请提请立案；处罚的不是超标的，请不在违法事实中认定超标。"
+                "超标须由监测报告或经过审核的自动监测数据证明，不能当场认定。请提请立案；如处罚的不是超标行为，请勿在违法事实中认定超标。"
             )
             {
                 Field = "facts",

@@ -73,7 +73,7 @@ internal static class SpotRules
             "写明对陈述、申辩是否采纳",
             "生态环境行政处罚办法第六十八条第四项",
             it => it.Ask.Finding.Trim().Length is 0 or > 2000,
-            "须写明对陈述、申辩是否采纳，不超过2000个字。"
+            "请填写对陈述、申辩是否采纳，不超过2000个字。"
         )
         {
             Field = "finding",
@@ -83,7 +83,7 @@ internal static class SpotRules
             "违法事实确凿",
             "行政处罚法第五十一条",
             it => !it.Ask.FactsCertain,
-            "违法事实确凿的，才能当场处罚。当事人的异议现场不能核实的，请提请立案，按普通程序办理。"
+            "违法事实确凿的，才能当场处罚。如当事人的异议无法现场核实，请提请立案，按普通程序办理。"
         )
         {
             Field = "factsCertain",
@@ -122,7 +122,7 @@ internal static class SpotRules
             "以事后难以执行为由当场收缴的，选明原因",
             "行政处罚法第六十八条",
             it => it.Ask.Cash is { Ground: CashGround.HardToCollect } cash && !(cash.Obstacle is { } obstacle && Enum.IsDefined(obstacle)),
-            "请选择事后难以执行的原因。均不符合的，不能当场收缴，请当事人到银行缴纳。"
+            "请选择事后难以执行的原因。如均不符合，则不能当场收缴，请当事人到银行缴纳。"
         )
         {
             Field = "cash",

@@ -9,7 +9,7 @@ internal sealed record Enclosing(
     long Version,
     [FormField("材料")] TransferMaterial Material,
     [FormField("文件", Optional = true)] IReadOnlyList<string>? FileIds,
-    [FormField("未找到该材料的原因", Optional = true, MaxLength = 500, Hint = "确实没有的写明原因，随材料清单送出")] string? Excuse
+    [FormField("未找到该材料的原因", Optional = true, MaxLength = 500, Hint = "如确无该项材料，请填写原因，原因将随材料清单送出")] string? Excuse
 ) : IRequest;
 
 /// <summary>补充材料 before the delivery: adds a material that the case file lacks, or the reason why it does not exist.</summary>
@@ -23,7 +23,7 @@ internal sealed class Enclose<T>(CaseServices services, FileStore files, Materia
                 "上传了文件，或写明没有的原因",
                 "",
                 it => it.Request.FileIds is null or [] && string.IsNullOrWhiteSpace(it.Request.Excuse),
-                "请上传文件，或写明没有该项材料的原因。"
+                "请上传文件，或填写没有该项材料的原因。"
             )
             {
                 Field = "fileIds",

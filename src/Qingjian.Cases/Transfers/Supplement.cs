@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Transfers;
 
 internal sealed record Completion(
     long Version,
-    [FormField("补充情况", MaxLength = 2000, Hint = "因客观条件无法补正的，写明原因")] string Text,
+    [FormField("补充情况", MaxLength = 2000, Hint = "如因客观条件无法补正，请填写原因")] string Text,
     [FormField("补充的材料", Optional = true)] IReadOnlyList<string>? FileIds,
     [FormField("送交公安机关的日期", Optional = true, NotFuture = true, Hint = EventDay.Hint)] DateOnly? On = null
 ) : IRequest;

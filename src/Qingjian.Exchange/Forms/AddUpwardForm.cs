@@ -6,7 +6,7 @@ namespace Qingjian.Exchange.Forms;
 internal static class AddUpwardForm
 {
     internal sealed record Request(
-        [FormField("报表名称", MaxLength = 60, Hint = "与本局已有报表同名的，成为其新版本")] string Name,
+        [FormField("报表名称", MaxLength = 60, Hint = "如与本局已有报表同名，将成为其新版本")] string Name,
         [FormField("上报内容")] string Subject,
         [FormField("依据", Example = "例如：省厅通知的文号、模板的版本")] string Source,
         [FormField("日期写法")] string DateFormat,

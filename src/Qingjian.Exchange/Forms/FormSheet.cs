@@ -98,6 +98,6 @@ internal static class FormSheet
             new(Key, "在平台回执用于标识记录的列所对应的行填“是”。", Choices: Cells.YesNo, Width: 10),
             new(Most, "平台允许的长度。", Example: "200", Width: 10),
             new(Pattern, "整格内容应当符合的正则表达式，可以不填。", Example: "[0-9]{6}"),
-            new(Codes, "本系统的词=平台的代码，用分号隔开；不在其中的词不会报出。", Example: "在产=1；停产=2；关闭=3", Width: 40),
+            new(Codes, "按“本系统选项=上级平台代码”填写，多项用分号分隔；含未列出选项的记录不会上报。", Example: "在产=1；停产=2；关闭=3", Width: 40),
         ];
 }

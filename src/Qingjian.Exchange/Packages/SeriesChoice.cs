@@ -25,7 +25,7 @@ internal sealed record SeriesChoice(string[] Places, string[] Factors)
     /// <summary>Refuses a word that matches no place or factor, because the result would look like an absence of data.</summary>
     public Refusal? CheckAllMatched(List<Place> chosenPlaces) =>
         Factors.FirstOrDefault(word => !chosenPlaces.SelectMany(place => place.Factors).Any(factor => Matches(word, factor))) is { } unmeasured
-            ? Refusal.OfField("package-factor", "factor", $"所选的地区和地点中没有监测“{unmeasured}”的，请核对地点和因子的写法。")
+            ? Refusal.OfField("package-factor", "factor", $"所选的地区和地点均未监测“{unmeasured}”，请核对地点和因子的写法。")
         : Places.FirstOrDefault(word => !chosenPlaces.Exists(place => Matches(word, place))) is { } unknown
             ? Refusal.OfField("package-place", "place", $"所选地区中未找到地点“{unknown}”，或该地点不监测所选因子，请核对。")
         : null;

@@ -49,7 +49,7 @@ internal static class CanUndo
         if (changes == state.RanAt.Count)
             return (true, $"这些数据由 {program} 建立，没有可以撤销的升级。");
         if (shared && earlier is null && changes == 0)
-            return (false, $"无法判断：这个数据目录只运行过 {program}，不知道集群此前的版本。请在升级之前就在运行的机器上再问；从未升级过的，不需要退回。");
+            return (false, $"无法判断：这个数据目录只运行过 {program}，不知道集群此前的版本。请在升级之前就在运行的机器上再问；如从未升级过，不需要退回。");
         var day = BeijingTime.DayOf(last.Since);
         return changes <= 0
             ? (true, $"能：{day:yyyy-MM-dd} 升级到 {program} 没有改变数据格式，可以直接装回 {previousVersion}。")

@@ -19,7 +19,7 @@ internal static class LostData
         )
             return;
         throw new DataFolderException(
-            $"没有找到原来的数据，但 {options.Folder} 里有它的备份。请按《备份和恢复》执行 qingjian restore {options.Folder}；确实要另建一套系统的，请先把这个目录改名留存。"
+            $"没有找到原来的数据，但 {options.Folder} 里有它的备份。请按《备份和恢复》执行 qingjian restore {options.Folder}；如确需另建一套系统，请先把这个目录改名留存。"
         );
     }
 }

@@ -7,7 +7,7 @@ namespace Qingjian.Insight.Announcements;
 /// <summary>发布公告: of a public hearing (处罚法 art 64), or to serve a paper that cannot be served otherwise (民事诉讼法 art 95).</summary>
 internal sealed class PostAnnouncement(InsightDb db, Workflow<Announcement> workflow, ICasePublicity cases, Rulebook book)
 {
-    internal sealed record OfHearing([FormField("本案不涉及国家秘密、商业秘密或个人隐私", Hint = "涉及的，听证不公开举行，不发公告。")] bool Open);
+    internal sealed record OfHearing([FormField("本案不涉及国家秘密、商业秘密或个人隐私", Hint = "如涉及，听证不公开举行，不发公告。")] bool Open);
 
     internal sealed record OfService([FormField("备注", Optional = true, Hint = "不公开。公告的原因和日期取自案件中的送达公告。")] string? Reason = null);
 

@@ -67,7 +67,7 @@ internal sealed class AnswerCanvass(InsightDb db, Prefill prefill) : EntityActio
             return new CanvassCell(value, "", "", counted);
         return reason.Length > 0
             ? new CanvassCell(value, "", reason, counted)
-            : Refusal.Of("canvass-reason", $"系统当前统计为{FormatValue(counted.Value)}。请据此确认，或写明更正的理由。");
+            : Refusal.Of("canvass-reason", $"系统当前统计为{FormatValue(counted.Value)}。请据此确认，或填写更正的理由。");
     }
 
     private static string FormatValue(decimal? value) => value is { } known ? AnalysisWords.FormatNumber(known) : "空";

@@ -33,7 +33,7 @@ internal sealed class HandleRestoration(InsightDb db, IDecisions decisions, Work
         if (await db.Publications.SingleOrDefaultAsync(p => p.PaperId == message.PaperId, ct) is not { } publication)
             return;
         if (publication.FellOn is null)
-            throw new InvalidOperationException("“决定被变更、撤销后撤回公开”尚未处理，请待其完成后再恢复。");
+            throw new InvalidOperationException("“决定被变更、撤销后撤回公开”尚未处理完毕，暂时无法恢复公开。请在该项处理完成后再恢复。");
         await workflow.Run<RestorePublication, EmptyRequest>(publication, new(publication.Version), ct);
     }
 }

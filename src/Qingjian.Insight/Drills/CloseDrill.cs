@@ -6,7 +6,7 @@ internal sealed class CloseDrill(InsightDb db, RankDrill rank) : EntityAction<Dr
     internal sealed record Request(
         long Version,
         [FormField("个人荣誉称号", MaxLength = 30)] string OfficerHonour,
-        [FormField("授予个人的前几名", Hint = "并列的一并授予；不授予的填0")] int Officers,
+        [FormField("授予个人的前几名", Hint = "如有并列，一并授予；如不授予，请填0")] int Officers,
         [FormField("集体荣誉称号", MaxLength = 30)] string UnitHonour,
         [FormField("授予集体的前几名")] int Units
     ) : IRequest;

@@ -6,7 +6,7 @@ internal sealed class RecordReply(FileStore files) : EntityAction<JointLetter, R
     internal sealed record Request(
         long Version,
         [FormField("回复日期", NotFuture = true, Code = "reply-day")] DateOnly RepliedOn,
-        [FormField<JointLetter>("对方采取的措施", Hint = "未采取的，写明对方的理由。")] string Reply,
+        [FormField<JointLetter>("对方采取的措施", Hint = "如未采取，请填写对方的理由。")] string Reply,
         [FormField("复函", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 

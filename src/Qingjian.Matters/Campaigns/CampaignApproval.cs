@@ -21,7 +21,7 @@ internal sealed class StartCampaign : EntityAction<Campaign, EmptyRequest>
             "专项检查已经登记批准",
             "国办发〔2024〕54号",
             it => it.Approval is null && Campaign.InspectionKinds.Contains(it.Kind),
-            "专项检查须经县级以上政府或实行垂直管理的上一级机关批准。请先点击“登记批准”；上级统一部署的，登记部署的文件。"
+            "专项检查须经县级以上政府或实行垂直管理的上一级机关批准。请先点击“登记批准”；如由上级统一部署，请登记部署的文件。"
         ),
     ];
 
@@ -44,7 +44,7 @@ internal sealed class RecordApproval(IUnits units) : EntityAction<Campaign, Reco
     public override async Task<Refusal?> Execute(Campaign entity, Request request, UnitOfWork work)
     {
         if (entity.Filing?.On < request.On)
-            return Refusal.OfField("campaign-days", "on", "批准日期晚于已经登记的备案日期，请核对；备案日期有误的，先重新登记备案。");
+            return Refusal.OfField("campaign-days", "on", "批准日期晚于已经登记的备案日期，请核对；如备案日期有误，请先重新登记备案。");
         if ((await units.LoadBook(work.Cancellation)).Find(request.By, entity.Division) is { Own: true } unit && unit.Division == entity.Division)
             return Refusal.OfField("campaign-own-approval", "by", "本机关不能批准自己的专项检查。请填写县级以上政府或上一级机关。");
         var (previous, now) = (

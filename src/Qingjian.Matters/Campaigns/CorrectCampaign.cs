@@ -20,7 +20,7 @@ internal static class CorrectCampaign
         var (db, id) = (correction.Get<MattersDb>(), correction.Entity.Id);
         var points = await db.Set<CampaignPoint>().EvenWithheld().Where(each => each.CampaignId == id).ToListAsync(correction.Work.Cancellation);
         if (points.Exists(point => point.VisitedAt is not null || point.TaskId is not null))
-            return Refusal.Of("campaign-begun", "已经有点位检查过或派发了检查，不能撤回；请结束行动，并在总结中写明原因。");
+            return Refusal.Of("campaign-begun", "已经有点位检查过或派发了检查，不能撤回；请结束行动，并在总结中说明原因。");
         foreach (var point in points)
             correction.IncludeEntity(point).Withdraw();
         foreach (var site in await db.Set<ExamSite>().Where(each => each.CampaignId == id).ToListAsync(correction.Work.Cancellation))

@@ -27,7 +27,7 @@ internal sealed class DiscoverSource(MattersDb db, ISources sources, IDivisions 
         [FormField("经度")] double Longitude,
         [FormField("纬度")] double Latitude,
         [FormField("照片")] IReadOnlyList<string> FileIds,
-        [FormField("责任主体", MaxLength = 100, Optional = true, Hint = "暂不清楚的可留空，之后在档案中补充")] string? Owner = null
+        [FormField("责任主体", MaxLength = 100, Optional = true, Hint = "如暂不清楚，可留空，之后在档案中补充")] string? Owner = null
     ) : IRequest;
 
     public override async Task<bool> IsOffered(CampaignPoint entity, UnitOfWork work) => await Guard(entity, work) is null;
@@ -55,7 +55,7 @@ internal sealed class DiscoverSource(MattersDb db, ISources sources, IDivisions 
             .Select(each => each.Name)
             .ToListAsync(work.Cancellation);
         if ((await sources.AllEnterprises(work.Cancellation)).Select(each => each.Name).Concat(discoveredNames).Any(known => UserInput.NameKey(known) == key))
-            return Refusal.OfField("survey-known", "name", $"“{name}”已经有档案；如确为另一处，请在名称中写明位置。");
+            return Refusal.OfField("survey-known", "name", $"“{name}”已经有档案；如确为另一处，请在名称中注明位置。");
         var owner = $"责任主体：{(UserInput.Text(request.Owner) is { Length: > 0 } named ? named : "待查")}";
         var point = new CampaignPoint
         {

@@ -63,7 +63,7 @@ internal sealed class ImportComplaints(
             {
                 Also = ["办理时限", "截止时间", "办结期限", "回复期限"],
             },
-            new(Secret, "举报人要求保密或奖励的，填“是”。", Width: 12) { Also = ["要求保密", "是否要求保密", "是否匿名"] },
+            new(Secret, "如举报人要求保密或奖励，请填“是”。", Width: 12) { Also = ["要求保密", "是否要求保密", "是否匿名"] },
         ]);
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)

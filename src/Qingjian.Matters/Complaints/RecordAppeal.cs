@@ -30,7 +30,7 @@ internal sealed class RecordAppeal(ReceiveComplaint receive) : EntityAction<Comp
         },
         new("complaint-appeal-late", "在期限内请求", "信访工作条例第三十五条、第三十六条", it =>
             it.On > it.Last
-                ? $"请求{it.Stage.InChinese()}的期限到{BeijingTime.InChinese(it.Last.Value)}为止（《信访工作条例》{Article(it.Stage)}）。有新的事实的，请另行登记举报。"
+                ? $"请求{it.Stage.InChinese()}的期限到{BeijingTime.InChinese(it.Last.Value)}为止（《信访工作条例》{Article(it.Stage)}）。如有新的事实，请另行登记举报。"
                 : null
         )
         {

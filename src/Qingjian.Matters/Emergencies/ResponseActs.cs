@@ -173,7 +173,7 @@ internal sealed class ReviewEmergency : EntityAction<Emergency, ReviewEmergency.
     internal sealed record Request(
         long Version,
         [FormField<Emergency>("总结", Hint = "事件原因、处置经验教训和预案修订建议")] string Lessons,
-        [FormField("损害评估", Optional = true, MaxLength = 2000, Hint = "评估机构、报告编号和直接经济损失；未评估的无需填写")] string? Assessment = null
+        [FormField("损害评估", Optional = true, MaxLength = 2000, Hint = "评估机构、报告编号和直接经济损失；如未评估，无需填写")] string? Assessment = null
     ) : IRequest;
 
     public override Task<Refusal?> Execute(Emergency entity, Request request, UnitOfWork work)

@@ -99,7 +99,7 @@ internal static class ChecklistFlaws
                 visibleQuestions.Find(each => each.Id == test.Item) is not { } testedQuestion
                 || (test.Other is not null && !visibleQuestions.Exists(each => each.Id == test.Other))
             )
-                yield return $"“{name}”所依据的题目已经删除、排在后面，或在其他逐项填写的分组中，请重新选择";
+                yield return $"“{name}”的前置题目已删除、排在其后或属于其他逐项填写的分组，请重新选择";
             else if (test.Validate(testedQuestion) is { } flaw)
                 yield return $"“{name}”中，{flaw}，请改正";
     }

@@ -103,7 +103,7 @@ internal sealed partial class ImportPastInspections(PastImportServices office, W
             if (recorded.Contains((number, UserInput.NameKey(party.Name))))
                 cells.MarkKnown(Number, "本系统已经有该笔录。");
             else if (nativeKeys.Contains(PastNumbers.KeyOf(number)))
-                cells.AddFault(Number, "本系统已经有该编号的任务，不必导入；不是同一次检查的，请更换编号或留空。");
+                cells.AddFault(Number, "本系统已经有该编号的任务，不必导入；如不是同一次检查，请更换编号或留空。");
             var (reason, crew) = (ReadReason(cells), await Reader.ReadOfficers(cells, Crew, party.Division, ct));
             var isOffSite = ReadIsOffSite(cells);
             var element =

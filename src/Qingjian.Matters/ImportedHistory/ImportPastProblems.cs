@@ -69,7 +69,7 @@ internal sealed class ImportPastProblems(PastImportServices office, Workflow<Pro
         PastReader.NoteUnregistered(cells, Target, party);
         var (number, matter) = (cells.ReadLine(Number, 60), ReadOptionalText(Matter));
         if (nativeKeys.Contains(PastNumbers.KeyOf(number)))
-            cells.AddFault(Number, "本系统已经有该编号的问题，不必导入；不是同一个的，请更换编号或留空。");
+            cells.AddFault(Number, "本系统已经有该编号的问题，不必导入；如不是同一个问题，请更换编号或留空。");
         if (matter is null)
             cells.AddFault(Matter, "请填写问题。");
         if (cells.Optional(Source) is null)
@@ -95,7 +95,7 @@ internal sealed class ImportPastProblems(PastImportServices office, Workflow<Pro
             cells.AddFault(State, "有销号日期，但状态不是已销号，请核对。");
         cells.AddFault(new[] { ProblemRules.DueAfterFinding }.ListRefusals((day, due)), ("mendBy", MendBy));
         if (state is not (null or ProblemState.Listed or ProblemState.Closed) && (owner is null || due is null))
-            cells.AddFault(owner is null ? Owner : MendBy, "还没有销号的问题，请填写责任单位和整改期限；没有交办的，状态请填写待交办。");
+            cells.AddFault(owner is null ? Owner : MendBy, "还没有销号的问题，请填写责任单位和整改期限；如尚未交办，状态请填写待交办。");
         else if (state is { } open && ProblemStateMachine.Open.Contains(open) && due < Db.Today)
             cells.Note(MendBy, "期限已过，导入后显示为逾期；系统不会为此自动发出督办、约谈文书。");
         cells.ReportFilled(Place, party.Source?.Address, "未填写，取企业地址。", byDefault: true);

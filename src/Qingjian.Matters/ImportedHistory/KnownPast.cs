@@ -52,7 +52,7 @@ internal sealed class KnownPast
     {
         foreach (var (title, number) in papers)
             if (PastNumbers.KeyOf(number) is var key && issuedPaperKeys.Contains(key))
-                cells.AddFault(title, "本系统已经发出该文号的文书，不必导入；不是同一份的，请核对文号。");
+                cells.AddFault(title, "本系统已经发出该文号的文书，不必导入；如不是同一份文书，请核对文号。");
             else if (!ownerByPaperKey.TryAdd(key, owner) && ownerByPaperKey[key] != owner && !cells.Faults.HasField(title))
                 cells.AddFault(title, "该文号已经属于另一条导入的记录，请在“历史数据”中按文号查找核对。");
     }

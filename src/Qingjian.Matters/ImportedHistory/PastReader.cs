@@ -39,7 +39,7 @@ internal sealed class PastReader(MattersDb db, ISources sources, IDivisions divi
             {
                 Also = ["信用代码", "行政相对人代码", "组织机构代码", "CF_XDR_SHXYM"],
             },
-            new(Plant, "同一家单位登记了几个厂区的，填写其中一个的登记名称。", Width: 24) { Also = ["厂区名称"] },
+            new(Plant, "如同一家单位登记了多个厂区，请填写其中一个的登记名称。", Width: 24) { Also = ["厂区名称"] },
             new(Division, "县（市、区）的名称或6位代码；不填时取企业所在地，没有企业的为本单位的区域。", Width: 14)
             {
                 Also = ["所在区县", "所属区县", "县区", "行政区", "行政区域", "区划代码", "县（市、区）"],
@@ -119,7 +119,7 @@ internal sealed class PastReader(MattersDb db, ISources sources, IDivisions divi
     public static void NoteUnregistered(Cells cells, string title, PastParty party)
     {
         if (party is { Source: null, Name.Length: > 0 })
-            cells.Note(title, "未登记为污染源：照常导入，但不进入企业档案和信用评价。如为已登记企业，请核对名称或填写代码；日后登记的，重新导入本表即可归入。");
+            cells.Note(title, "未登记为污染源：照常导入，但不进入企业档案和信用评价。如为已登记企业，请核对名称或填写代码；如日后登记，重新导入本表即可归入。");
     }
 
     /// <summary>The officers of a cell, with 、 between them; 张三（西夏分局） tells namesakes apart.</summary>

@@ -10,7 +10,7 @@ internal sealed class AssignProblem(IUnits units, IOfficers officers) : EntityAc
         [FormField("整改期限", DaysAhead = 1825, Code = "problem-due")] DateOnly MendBy,
         [FormField<Problem>(Optional = true, Hint = "不填时，各问题默认为：针对“（问题的内容）”的问题，按期完成整改，并提交整改前后的照片。")]
             string? Demand = null,
-        [FormField<Problem>(Optional = true, Hint = "不选时，交给存在问题的企业；对象不是企业的，交给所在区县的分局")] string? Owner = null
+        [FormField<Problem>(Optional = true, Hint = "不选时，交给存在问题的企业；如对象不是企业，则交给所在区县的分局")] string? Owner = null
     ) : IRequest;
 
     public override async Task<Refusal?> Execute(Problem entity, Request request, UnitOfWork work)

@@ -7,7 +7,7 @@ internal sealed class ReturnProblem : EntityAction<Problem, ReturnProblem.Reques
         long Version,
         [FormField("理由", MaxLength = 10_000)] string Reason,
         [FormField<Problem>("新的整改要求", Optional = true, Hint = "仍需整改的内容；不填时，原要求不变")] string? Demand = null,
-        [FormField("新的整改期限", Optional = true, DaysAhead = 1825, Code = "problem-due", Hint = "不填时，原期限不变；原期限已过的，退回后即为逾期")]
+        [FormField("新的整改期限", Optional = true, DaysAhead = 1825, Code = "problem-due", Hint = "不填时，原期限不变；如原期限已过，退回后即为逾期")]
             DateOnly? MendBy = null
     ) : IRequest, IHasReason;
 

@@ -120,7 +120,7 @@ internal sealed class KeepImported(GatewayDb db, ISources sources, LiveSignals l
             var name =
                 $"{outlet?.EnterpriseName} {outlet?.Code} {span.FirstDay:yyyy-MM-dd}至{span.LastDay:yyyy-MM-dd}的{span.Rows}行{(span.Judged ? "，连同据此作出的判定" : "")}";
             if (outletsWithLater.Contains(span.OutletId))
-                name += "；以后的文件中与其相同的行当时已跳过，如仍需要，请重新导入相应文件";
+                name += "；后续文件中的重复行在导入时已跳过，如需保留，请重新导入这些文件";
             report.AddUndone(new(span.FileName, name), span.Rows, 0);
         }
         if (record is null)

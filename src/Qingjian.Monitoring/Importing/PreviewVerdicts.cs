@@ -60,7 +60,9 @@ internal sealed class PreviewVerdicts(
                     .File is
                 { } overlappingFile
             )
-                tally.Remark($"“{file}”与“{overlappingFile}”有同一个排放口的同一段时间，上方计数有重复。数值不同的行以先导入的为准，另一个文件的会退回。");
+                tally.Remark(
+                    $"“{file}”与“{overlappingFile}”含有同一个排放口在同一段时间的数据，上方计数有重复。数值不同时以先导入的为准，另一个文件中的相应行将被退回。"
+                );
             earlier.Add(fileCoverage);
         }
         if (rows.Exists(row => row.Kind == PeriodKind.Minute))
@@ -74,7 +76,7 @@ internal sealed class PreviewVerdicts(
                     damaged.ReadOrNull(() => JudgeDay(law, decided(same.Key.Id), [.. same], tally));
                 else
                     tally.Remark(
-                        $"{DescribeOutlet(same.Key)}{(same.Key.Closed ? "已经停用" : "在这些日子没有适用的限值")}，不判定。请在企业档案中核对其因子、排放标准或许可限值，以及执行起始日期；导入以后才补上的，小时值会补判。"
+                        $"{DescribeOutlet(same.Key)}{(same.Key.Closed ? "已经停用" : "在这些日子没有适用的限值")}，不判定。请在企业档案中核对其因子、排放标准或许可限值，以及执行起始日期；如导入以后才补上，小时值会补判。"
                     );
         }
         return tally.Result();
@@ -101,7 +103,7 @@ internal sealed class PreviewVerdicts(
                 {
                     if (value.OpenFlag is null && law.Rules.Limits.Limits.Any(limit => limit.Pollutant == value.Code && !limit.ManualOnly))
                         tally.Remark(
-                            $"{DescribeOutlet(outlet)}未登记{law.NameOf(value.Code)}，此处无法显示其判定结果。请先在企业档案中登记该因子；导入以后才登记的，会补判。"
+                            $"{DescribeOutlet(outlet)}未登记{law.NameOf(value.Code)}，此处无法显示其判定结果。请先在企业档案中登记该因子；如导入以后才登记，系统会补判。"
                         );
                 }
                 else if (hours.GetValueOrDefault((value.Code, row.Time, row.Kind == PeriodKind.Day)) is not { } hour || hour.File != ThisFile.FileId)

@@ -56,7 +56,7 @@ internal static class ReadGridFile
         var area = cells.ReadShape(GeoSheets.BorderHeading, name, area: true, divisions, scope);
         var read = cells.ToCheckedRow(new Dictionary<string, string>(), () => Task.FromResult<Platform.Core.Storage.AuditRecord?>(null));
         if (area is null)
-            return new(name, [], read.Doubts.Count > 0 ? "平面坐标没有带号，请在表的标题中写明中央经线，如“中央经线111°”。" : read.Faults[0].Message);
+            return new(name, [], read.Doubts.Count > 0 ? "平面坐标没有带号，请在表的标题中注明中央经线，如“中央经线111°”。" : read.Faults[0].Message);
         var thinnedNote = area.NumPoints > Outline.MaxCorners ? $"已抽稀到{Outline.MaxCorners}个点以内。" : "";
         var description = string.Concat(read.Stored.Select(value => $"{value.Value}。{value.Why}"));
         return new(name, Outline.ToPolygons(Outline.Simplify(area, Outline.MaxCorners)), description + thinnedNote);

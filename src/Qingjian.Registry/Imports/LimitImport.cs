@@ -134,7 +134,7 @@ internal sealed partial class LimitImport(RegistryDb db, ISources sources, IStat
                     cells.AddFault(
                         "起始日期",
                         $"与{other}（自{overlapping.From:yyyy-MM-dd}起）在时间上重叠。"
-                            + "请先将旧限值的终止日期填为新限值起始的前一天；已登记的，在企业档案中点击“修改因子、标准与限值”。"
+                            + "请先将旧限值的终止日期填为新限值起始的前一天；如已登记，请在企业档案中点击“修改因子、标准与限值”。"
                     );
                 if (!cells.Faults.HasField("均值"))
                     earlierLimits.Add((outlet.Id, limit, row.DescribePlace()));

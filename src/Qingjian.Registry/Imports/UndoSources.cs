@@ -13,8 +13,8 @@ internal sealed class UndoEnterprises(MoveSource move) : UndoRule
         [
             new("registry_labelled", "enterprise_id", ReferenceWay.GoesAlong),
             new("registry_risk_score", "id", ReferenceWay.GoesAlong),
-            new("registry_outlet", "enterprise_id", Why: "档案中已经有排放口；排放口也是导入的，请先撤销相应的导入。"),
-            new("registry_monitor", "enterprise_id", Why: "档案中已经有数采仪；数采仪也是导入的，请先撤销相应的导入。"),
+            new("registry_outlet", "enterprise_id", Why: "档案中已经有排放口；如排放口也是导入的，请先撤销相应的导入。"),
+            new("registry_monitor", "enterprise_id", Why: "档案中已经有数采仪；如数采仪也是导入的，请先撤销相应的导入。"),
         ];
 
     public override string PathOf(ImportedRecord record) => $"/sources/{record.As<Enterprise>().Id}";
@@ -36,8 +36,8 @@ internal sealed class UndoOutlets : UndoRule
 
     public override IReadOnlyList<Reference> References =>
         [
-            new("registry_binding", "outlet_id", Why: "已经绑定数采仪；数采仪也是导入的，请先撤销相应的导入。"),
-            new("registry_outlet_limit", "outlet_id", Why: "已经登记限值；限值也是导入的，请先撤销相应的导入。"),
+            new("registry_binding", "outlet_id", Why: "已经绑定数采仪；如数采仪也是导入的，请先撤销相应的导入。"),
+            new("registry_outlet_limit", "outlet_id", Why: "已经登记限值；如限值也是导入的，请先撤销相应的导入。"),
         ];
 }
 

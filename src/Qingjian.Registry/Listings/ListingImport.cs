@@ -50,14 +50,14 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
                 Also = ["信用代码", "社会信用代码", "组织机构代码", "uscc"],
             },
             new(List, $"写有年度或类别的，不填默认为{Lists.FirstOrDefault()?.Name}。", Choices: [.. Lists.Select(list => list.Name)], Width: 20),
-            new(Category, "重点单位属于多个类别的用顿号隔开；整份清单相同的，可以统一填写。", Example: "水环境、大气环境", Width: 20)
+            new(Category, "如重点单位属于多个类别，请用顿号分隔；如整份清单相同，可以统一填写。", Example: "水环境、大气环境", Width: 20)
             {
                 Offers = [.. Lists.SelectMany(list => list.Categories).Distinct()],
                 Ticked = [.. Lists.SelectMany(list => list.CategoryWords()).Select(each => each.Word), .. ListTitles.ShortWords],
                 ReadTitle = text => ListTitles.FindCategory(text, Lists),
                 Also = ["类别", "重点单位类别", "重点排污单位类别", "环境要素", "管理类别", "重点排污单位类型", "重点单位类型", "名录类型", "要素类别"],
             },
-            new(Year, "按年度公布的名录必填；整份清单相同的，可以统一填写。", Example: "2026", Width: 8)
+            new(Year, "按年度公布的名录必填；如整份清单相同，可以统一填写。", Example: "2026", Width: 8)
             {
                 Also = ["名录年度", "年份"],
                 ReadTitle = ListTitles.FindYear,
@@ -189,7 +189,7 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
             return [""];
         }
         if (cells.Optional(Category) is null)
-            cells.AddFault(Category, $"请填写类别：{string.Join('、', list.Categories)}。整份清单相同的，可以统一填写。");
+            cells.AddFault(Category, $"请填写类别：{string.Join('、', list.Categories)}。如整份清单相同，可以统一填写。");
         return cells.ReadChoices(Category, list.CategoryWords());
     }
 

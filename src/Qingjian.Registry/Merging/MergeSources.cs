@@ -38,7 +38,7 @@ internal static class MergeSources
             && duplicate.CreditCode == survivor.CreditCode
             && duplicate.PermitNo is not null
         )
-            return Refusal.OfField("merge-plants", "samePlant", "两份档案各有排污许可证，是同一单位的两个厂区，一般不应合并；确实是同一个厂区的，请勾选确认。");
+            return Refusal.OfField("merge-plants", "samePlant", "两份档案各有排污许可证，是同一单位的两个厂区，一般不应合并；如确为同一个厂区，请勾选确认。");
         var codes = await db.Outlets.Where(o => o.EnterpriseId == id).Select(o => o.Code).ToListAsync(ct);
         if (await db.Outlets.Where(o => o.EnterpriseId == survivor.Id && codes.Contains(o.Code)).Select(o => o.Code).FirstOrDefaultAsync(ct) is { } code)
             return Refusal.OfField("merge-outlet", "intoId", $"两份档案都有排放口{code}，请先改为不同的编号，再合并。");

@@ -11,7 +11,7 @@ internal static class CertificateActions
         [FormField<Certificate>] string Number,
         [FormField<Certificate>(Optional = true)] string Issuer,
         [FormField("有效区域")] string Area,
-        [FormField("有效期起", Hint = "按证件填写；不详的，从今天起算。")] DateOnly ValidFrom,
+        [FormField("有效期起", Hint = "按证件填写；如不详，从今天起算。")] DateOnly ValidFrom,
         [FormField("有效期止", Hint = "当日仍有效。")] DateOnly ValidTo,
         [FormField("暂扣起日", Optional = true)] DateOnly? SuspendedFrom,
         [FormField("暂扣止日", Optional = true)] DateOnly? SuspendedTo,

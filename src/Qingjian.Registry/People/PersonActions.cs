@@ -13,7 +13,11 @@ internal static class PersonActions
         [FormField("单位")] string OrganisationId,
         [FormField<Person>(Optional = true)] string? JobTitle,
         [FormField<Person>(Optional = true)] string? Phone,
-        [FormField("离岗日期", Optional = true, Hint = "在岗的无需填写。填最后一个工作日，此后不能登录和承办；手机中的记录请先传回。有误的可以改正。")]
+        [FormField(
+            "离岗日期",
+            Optional = true,
+            Hint = "如仍在岗，无需填写。请填写最后一个工作日，此后不能登录和承办；手机中的记录请先传回。如有误，可以改正。"
+        )]
             DateOnly? LeftOn,
         long Version
     )

@@ -34,7 +34,7 @@ internal sealed class RiverImport(RegistryDb db, IDivisions divisions, LiveSigna
             {
                 Also = ["坐标", "线", "走向", "中心线", "WKT", "geometry", "the_geom"],
             },
-            new(Credit, "公开数据请填写制作者和许可；整份清单相同的，可以统一填写。", Width: 30) { Also = ["来源", "数据出处", "source", "attribution"] },
+            new(Credit, "公开数据请填写制作者和许可；如整份清单相同，可以统一填写。", Width: 30) { Also = ["来源", "数据出处", "source", "attribution"] },
         ]);
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)

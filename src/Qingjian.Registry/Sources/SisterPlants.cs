@@ -6,7 +6,7 @@ namespace Qingjian.Registry.Sources;
 internal static class SisterPlants
 {
     /// <summary>Tells the user how to declare that the source is another plant.</summary>
-    public const string AnotherPlantHint = "如果是同一单位的另一个厂区，请填写该厂区的排污许可证编号，或写明不同的名称和地址。";
+    public const string AnotherPlantHint = "如果是同一单位的另一个厂区，请填写该厂区的排污许可证编号，或填写不同的名称和地址。";
 
     /// <summary>The sources of a credit code in all areas.</summary>
     public static async Task<List<Enterprise>> LoadByCreditCode(string? code, RegistryDb db, CancellationToken ct) =>

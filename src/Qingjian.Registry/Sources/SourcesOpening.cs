@@ -32,7 +32,7 @@ internal sealed class SourcesOpening(PaperLacks lacks, MisplacedSources misplace
             [
                 new(
                     $"核对区划：{count} 家只登记到市，或坐标在其他区县",
-                    "区划决定可查看该企业的分局。",
+                    "企业所属的区县决定哪个分局可以查看该企业，请核对。",
                     "核对区划",
                     "/sources/misplaced",
                     Permission.KeepSources

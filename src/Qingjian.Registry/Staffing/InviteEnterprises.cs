@@ -69,7 +69,7 @@ internal static class InviteEnterprises
             await signIn.ClaimUnique(["signer", firm.Id], ct);
         var signers = await LoadSigners(signIn, ct);
         if (firms.Find(firm => signers.ContainsKey(firm.Id)) is { } alreadyInvited)
-            return Refusal.Of("enterprise-invited", $"{alreadyInvited.Name}已经有账号。请刷新后重新选择；密码条丢失的，用“重发密码条”。");
+            return Refusal.Of("enterprise-invited", $"{alreadyInvited.Name}已经有账号。请刷新后重新选择；如密码条丢失，请用“重发密码条”。");
         using var turn = await HashingLine.Enter(ct);
         if (turn is null)
             return Refusal.TooMany;

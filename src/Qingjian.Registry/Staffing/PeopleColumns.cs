@@ -81,7 +81,7 @@ internal static class PeopleColumns
             },
             new(Issuer, "执法证的发证机关。", Example: "某某省人民政府", Width: 24) { Also = ["发证单位"] },
             new(Phone, "手机或带区号的固定电话。", Example: "13900000000", Width: 16) { Also = ["手机", "手机号", "手机号码", "联系电话", "联系方式"] },
-            new(UserName, "不填时按姓名的拼音首字母生成。已有账号的，填其登录名。", Example: "wangjianguo", Width: 16)
+            new(UserName, "不填时按姓名的拼音首字母生成。如已有账号，请填写其登录名。", Example: "wangjianguo", Width: 16)
             {
                 Also = ["账号", "用户名", "登录账号"],
             },
@@ -89,7 +89,7 @@ internal static class PeopleColumns
             {
                 Also = ["法律职业资格", "法律职业资格证书编号", "法律职业资格证"],
             },
-            new(LegalWork, "没有上述资格、但在法律要求该资格以前已从事法制审核的，写明依据。", Example: "某环任〔2016〕3号任命文件", Width: 28)
+            new(LegalWork, "如无上述资格，但在法律要求该资格以前已从事法制审核，请填写依据。", Example: "某环任〔2016〕3号任命文件", Width: 28)
             {
                 Also = ["从业证明"],
             },

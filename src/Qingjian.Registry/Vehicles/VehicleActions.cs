@@ -4,7 +4,7 @@ namespace Qingjian.Registry.Vehicles;
 internal static class VehicleActions
 {
     internal sealed record Request(
-        [FormField("号牌号码", MaxLength = 30, Hint = "非道路移动机械填写环保登记号码；已经登记的，按所填内容更正")] string Plate,
+        [FormField("号牌号码", MaxLength = 30, Hint = "非道路移动机械填写环保登记号码；如已经登记，将按所填内容更正")] string Plate,
         [FormField("车辆类型", MaxLength = 30, Optional = true)] string? Kind = null,
         [FormField("燃料种类", MaxLength = 30, Optional = true)] string? Fuel = null,
         [FormField("排放阶段", MaxLength = 30, Optional = true)] string? Stage = null,

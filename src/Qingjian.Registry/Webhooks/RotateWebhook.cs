@@ -7,7 +7,7 @@ internal sealed class RotateWebhook(SecretBox box) : EntityAction<Webhook, Rotat
 {
     private const int MaxHours = 168;
 
-    internal sealed record Request(long Version, [FormField("旧密钥保留时间（小时）", Hint = "留给对方更换的时间，最多168；已经泄露的填0")] int Hours)
+    internal sealed record Request(long Version, [FormField("旧密钥保留时间（小时）", Hint = "留给对方更换的时间，最多168；如已经泄露，请填0")] int Hours)
         : IRequest;
 
     public override Task<Refusal?> Execute(Webhook entity, Request request, UnitOfWork work)

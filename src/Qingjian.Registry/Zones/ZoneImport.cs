@@ -75,7 +75,7 @@ internal sealed class ZoneImport(RegistryDb db, IDivisions divisions, LiveSignal
             if (differences.Count > 0 && rings.Count > 0 && IsOfAnotherCounty(stored.Rings, rings))
                 cells.AddFault(
                     Title,
-                    $"已经登记的{key.Name}不在本区县。如为另一区域，请在名称前加上区县名称；如原位置登记有误，请撤销相应的导入或由市局更改。"
+                    $"已经登记的{key.Name}不在本区县。如属同名的不同区域，请在名称前加上区县名称；如原位置登记有误，请撤销相应的导入或联系市局更正。"
                 );
             else if (differences.Count > 0 && rings.Count > 0 && !changes)
                 cells.AddFault(Title, $"{key.Name}已经登记，边界不同；如需按文件更改，请勾选“更改已登记的内容”。");

@@ -7,7 +7,7 @@ namespace Qingjian.Staff.Careers;
 /// enter trainings can therefore keep working.</summary>
 internal sealed class AssignmentBars(StaffDb db, IPersonnel personnel, QualificationTerms terms, PostTrainingLaw law) : IAssignmentBars
 {
-    private const string EntryHint = "参加过的，在“在编在岗”中打开本人，登记岗位培训的取得日期";
+    private const string EntryHint = "如已参加，请在“在编在岗”中打开本人，登记岗位培训的取得日期";
 
     public async Task<IReadOnlyDictionary<string, string>> FindBars(DateOnly day, IReadOnlyCollection<string> personIds, CancellationToken ct)
     {

@@ -113,7 +113,7 @@ internal sealed class ImportStaffFiles(StaffDb db, IPersonnel personnel, LiveSig
                 found,
                 each => $"{each.Name}（{each.Organisation}）",
                 "有重名的人员。",
-                "有重名的人员，请填写单位；同一单位重名的请在其档案中填写。"
+                "有重名的人员，请填写单位；如在同一单位重名，请在其档案中填写。"
             );
         if (found is [var only])
             cells.ReportFilled(Unit, only.Organisation, "未填写，取人员名录中的单位。");

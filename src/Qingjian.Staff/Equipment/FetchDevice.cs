@@ -6,7 +6,7 @@ internal sealed class FetchDevice : EntityAction<Device, FetchDevice.Request>
     internal sealed record Request(
         long Version,
         [FormField("维修或送检的情况", MaxLength = 300)] string Reason,
-        [FormField("费用（元）", Optional = true, Hint = "保修等无费用的填0，不详可留空。")] Money? Cost = null
+        [FormField("费用（元）", Optional = true, Hint = "如因保修等无费用，请填0；如不详，可留空。")] Money? Cost = null
     ) : IRequest, IHasReason;
 
     public override Task<Refusal?> Execute(Device entity, Request request, UnitOfWork work)

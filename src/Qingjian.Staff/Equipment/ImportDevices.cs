@@ -163,7 +163,7 @@ internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holder
     {
         var (typed, state) = (cells.Text(State), cells.Choice(State, States, EquipmentState.InStore));
         if (state == EquipmentState.Scrapped && typed is not ("报废" or "已报废"))
-            cells.AddFault(State, "报废后不能恢复。已批准的请填写“报废”；如尚未批准，请填写“在库”或“维修”。");
+            cells.AddFault(State, "报废后不能恢复。如已批准，请填写“报废”；如尚未批准，请填写“在库”或“维修”。");
         return state;
     }
 

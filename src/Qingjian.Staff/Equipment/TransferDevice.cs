@@ -5,7 +5,7 @@ internal sealed class TransferDevice(Holders holders) : EntityAction<Device, Tra
 {
     internal sealed record Request(
         long Version,
-        [FormField("调入单位", Hint = "调往其他区县的，由市级办理。")] string OrganisationId,
+        [FormField("调入单位", Hint = "如调往其他区县，由市级办理。")] string OrganisationId,
         [FormField("调拨的依据", Example = "例如：调拨单的文号")] string Reason,
         [FormField("新的存放位置", Optional = true, MaxLength = 100)] string? Location = null
     ) : IRequest, IHasReason;

@@ -13,8 +13,8 @@ internal static class EnterQualification
         [FormField("证书编号", MaxLength = 60)] string Number,
         [FormField("发证单位", Picker = Picker.Unit, MaxLength = 100)] string Issuer,
         [FormField("取得日期")] DateOnly ValidFrom,
-        [FormField("有效期止", Optional = true, Hint = "长期有效的无需填写；岗位培训的期限按规定计算，也不填。")] DateOnly? ValidUntil = null,
-        [FormField("装备", Optional = true, Hint = "类别为装备操作的选择。")] string? DeviceKind = null
+        [FormField("有效期止", Optional = true, Hint = "如长期有效，无需填写；岗位培训的期限按规定计算，也不填。")] DateOnly? ValidUntil = null,
+        [FormField("装备", Optional = true, Hint = "类别为装备操作时选择。")] string? DeviceKind = null
     );
 
     internal sealed record Entered(string Id);

@@ -5,7 +5,7 @@ internal sealed class MendStation(FileStore files) : EntityAction<StationAudit, 
 {
     internal sealed record Request(
         long Version,
-        [FormField("整改情况", MaxLength = 2000, Hint = "请逐条写明。")] string Text,
+        [FormField("整改情况", MaxLength = 2000, Hint = "请逐条填写。")] string Text,
         [FormField("证明材料", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 

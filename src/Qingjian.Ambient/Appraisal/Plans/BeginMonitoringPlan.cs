@@ -3,7 +3,7 @@ namespace Qingjian.Ambient.Appraisal.Plans;
 /// <summary>编制方案: creates a plan, starting with the lines of the previous year's plan if there is one.</summary>
 internal static class BeginMonitoringPlan
 {
-    internal sealed record Request([FormField("区县")] string Division, [FormField("年度", Hint = "上一年有方案的，先带入其点位和项目。")] int Year);
+    internal sealed record Request([FormField("区县")] string Division, [FormField("年度", Hint = "如上一年有方案，将先带入其点位和项目。")] int Year);
 
     internal sealed record Begun(string Id);
 

@@ -17,9 +17,9 @@ internal sealed class AnalyseSample(AmbientDb db, LaboratoryLaw law, IInstrument
         [FormField("分析时间")] DateTimeOffset At,
         [FormField("测定值", Hint = "按资质认定项目的单位填写；低于检出限的照填读数。")] decimal Value,
         [FormField("原始记录")] IReadOnlyList<string> FileIds,
-        [FormField("方法", Optional = true, MaxLength = 120, Hint = "该项目只认定了一种方法的，可以不选。")] string? Method = null,
+        [FormField("方法", Optional = true, MaxLength = 120, Hint = "如该项目只认定了一种方法，可以不选。")] string? Method = null,
         [FormField("空白值", Optional = true)] decimal? Blank = null,
-        [FormField("平行样测定值", Optional = true, Hint = "做了平行样的，以两次的均值报出。")] decimal? Duplicate = null,
+        [FormField("平行样测定值", Optional = true, Hint = "如做了平行样，以两次的均值报出。")] decimal? Duplicate = null,
         [FormField("加标量", Optional = true, Hint = "折算为样品中增加的浓度。")] decimal? SpikeAdded = null,
         [FormField("加标后测定值", Optional = true)] decimal? SpikeFound = null,
         [FormField("重新录入的原因", Optional = true, Hint = "该项目已有结果时必须填写，原来的记录仍然保留。")] string? Why = null

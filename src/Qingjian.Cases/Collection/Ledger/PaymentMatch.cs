@@ -43,7 +43,7 @@ internal sealed class PaymentMatch(MattersDb db, IEnumerable<IPayable> kinds, Ca
     private async Task<Outcome<MatchedDecision>> MatchByNumber(Candidate named, string payer)
     {
         if (payer.Length > 0 && UserInput.NameKey(payer) != UserInput.NameKey(named.Party))
-            return Refusal.Of("payer", $"{named.Number}的当事人是{named.Party}，不是“{payer}”。请核对文号；确系代缴的，将缴款人留空。");
+            return Refusal.Of("payer", $"{named.Number}的当事人是{named.Party}，不是“{payer}”。请核对文号；如确系代缴，请将缴款人留空。");
         var book = await LoadBook(named);
         // The number of a changed decision still matches the decision that replaced it.
         if (book.Accounts.SkipWhile(account => account.Number != named.Number).Any(account => account is { EndedOn: not null, Remains.Yuan: 0 }))

@@ -66,7 +66,7 @@ internal sealed partial record GradeFormula(string Formula, IReadOnlyList<int> A
         var text = Normalise(written);
         var (usesLeading, usesFirst) = (text.Contains("首要", StringComparison.Ordinal), text.Contains("第一项", StringComparison.Ordinal));
         if (usesLeading && (leading < 0 || usesFirst))
-            return RefuseFormula("公式用到首要因素，但表中未注明首要因素。请在该因素的名称后注明“首要”；各表都是第一项的，公式中请填写“第一项”。");
+            return RefuseFormula("公式用到首要因素，但表中未注明首要因素。请在该因素的名称后注明“首要”；如各表都是第一项，公式中请填写“第一项”。");
         var (singleIndex, averaged) = (
             usesLeading ? leading
             : usesFirst ? 0

@@ -70,7 +70,7 @@ internal static partial class ListReader
         var fault =
             number.Length is 0 or > 4 || sheetItem.Name.Length is 0 or > 200 ? "请填写序号和违法行为（200字以内）。"
             : conditions.Count is 0 or > MaxConditions || conditionsText.Length > LongestText ? $"请填写1至{MaxConditions}项条件，以（1）（2）编号。"
-            : parts.Count > 1 && parts[0].Contains("之一", StringComparison.Ordinal) ? "条件是“之一”即可的，请每种情形各写一行。"
+            : parts.Count > 1 && parts[0].Contains("之一", StringComparison.Ordinal) ? "如满足其中一个条件即可，请每种情形各写一行。"
             : effects is null ? "无法判断符合条件后的处理方式，请说明不予处罚、可以不予处罚、从轻、减轻或不予行政强制。"
             : sheetItem.Duty.Count == 0 && duty != "全部" ? "“违反条款”中未读取到条款，请填写为《法规名称》第×条；适用于各种违法行为的填“全部”。"
             : null;

@@ -134,7 +134,7 @@ internal static class RegisterReader
             var fault =
                 text.Length == 0 ? "有罚款而没有情节。被分页拆开的行请合成一行。"
                 : text.Length > LongestText ? $"情节不能超过{LongestText}个字。"
-                : cell.Length == 0 ? "有情节而没有罚款。与上一行相同的请合并单元格，不罚款的请填写“/”。"
+                : cell.Length == 0 ? "有情节而没有罚款。如与上一行相同，请合并单元格；如不罚款，请填写“/”。"
                 : null;
             var fines = fault is null
                 ? FineCell.ParseFines(cell, head.Line.Cell(column))

@@ -21,7 +21,7 @@ internal static class TableWriter
                 new(5, 2, Choices: null, "百分值写12，不写0.12；公式模型写等级。"),
                 new(6, 2, Choices: null, $"可以不填。{string.Join('、', Facts.Select(each => each.Word))}。"),
                 new(7, 2, Choices: null, "自动取值达到此数（含）即属本档。改正情况：0当场改正，1责令后改正，2没有改正；管理类别：1登记，2简化，3重点。"),
-                new(8, 2, Choices: null, "填“是”的，案件可以选“不涉及”：不计入合计和平均值，在公式的其他位置按0计。不填即不可以。"),
+                new(8, 2, Choices: null, "如填“是”，办案时可选择“不涉及”：不计入合计和平均值，在公式的其他位置按0计。不填即不可以。"),
             ];
             book.Add(
                 new SheetPlan("因素", [10, 30, 36, 10, 50, 14, 22, 12, 14]) { FrozenRows = 1, Rules = factorRules },

@@ -37,7 +37,7 @@ internal sealed class Approvals(MattersDb db, ApprovalLaw law)
         },
         new("review-note", "不符合要求的事项写明了原因", "", it =>
             it.Lines.FirstOrDefault(each => each is { Tick.Passed: false, Note: "" }) is { } line
-                ? $"{line.Named}不符合要求{line.Under}，请写明哪里不符合。"
+                ? $"{line.Named}不符合要求{line.Under}，请填写不符合的具体情况。"
                 : null
         )
         {

@@ -114,7 +114,7 @@ internal sealed partial record TypedBasis([FormField("违法行为的名称", Ma
         if (penalty.Count > 0 && catalogue.ListInForce(actDay).FirstOrDefault(row => Citation.ParseFirst(row.PenaltyArticle) == penalty[0]) is { } listed)
             faults.Add(field, $"{penalty[0]}已在案由目录中（{listed.Name}），请按条号查找后选择，不必自填。");
         else if (penalty.Count > 0 && catalogue.ListInForce(actDay).Any(row => Covers(penalty[0], Citation.ParseFirst(row.PenaltyArticle))))
-            faults.Add(field, $"{penalty[0]}的款、项已在案由目录中，请按条号查找后选择；适用其他款、项的，请填写。");
+            faults.Add(field, $"{penalty[0]}的款、项已在案由目录中，请按条号查找后选择；如适用其他款、项，请填写。");
         else if (penalty.Count > 0 && FindIntendedLaw(penalty[0], catalogue) is { } intendedLaw)
             faults.Add(field, $"“{penalty[0].Law}”不是法律的名称。如指《{intendedLaw}》，请填写全称。");
         else if (penalty.Count > 0 && CheckInForce(penalty[0], actDay, catalogue) is { } why)

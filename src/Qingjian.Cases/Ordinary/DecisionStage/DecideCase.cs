@@ -39,7 +39,7 @@ internal sealed class DecideCase(
         public IReadOnlyList<ArgumentFinding>? HearingFindings { get; init; }
 
         /// <summary>Why an accepted argument leaves the penalty as it was told; required only then.</summary>
-        [FormField("采纳意见后处罚不变的理由（写入决定书）", MaxLength = 1000, Optional = true, Hint = "例如：告知时已经据此从轻。降低罚款的无需填写。")]
+        [FormField("采纳意见后处罚不变的理由（写入决定书）", MaxLength = 1000, Optional = true, Hint = "例如：告知时已经据此从轻。如降低罚款，无需填写。")]
         public string? PleaEffect { get; init; }
 
         /// <summary>Who gets a copy of the decision (办法30 art 58).</summary>
@@ -137,7 +137,7 @@ internal sealed class DecideCase(
                 "数额与告知不一致的，写明理由",
                 "",
                 it => it.Penalty.Fine != it.Case.Notice!.Penalty.Fine && reason.Length == 0,
-                "决定的数额与告知不一致的，须写明理由。"
+                "决定的数额与告知不一致，请填写理由。"
             )
             {
                 Field = "reason",

@@ -29,10 +29,10 @@ internal sealed class DecideNoPenalty(CaseServices services, ICrimeHints hints, 
     ) : IRequest
     {
         /// <summary>Null takes the ground from the established items, the report or the typed reasons.</summary>
-        [FormField("不予处罚的情形", Optional = true, Hint = "已适用清单事项，或调查报告认为违法事实不能成立的，无需选择。")]
+        [FormField("不予处罚的情形", Optional = true, Hint = "如已适用清单事项，或调查报告认为违法事实不能成立，无需选择。")]
         public PardonGround? Ground { get; init; }
 
-        [FormField("监护人姓名", Optional = true, MaxLength = 50, Hint = "当事人不满十四周岁，或不能辨认、控制自己行为的填写。")]
+        [FormField("监护人姓名", Optional = true, MaxLength = 50, Hint = "如当事人不满十四周岁，或不能辨认、控制自己行为，请填写。")]
         public string? Guardian { get; init; }
     }
 

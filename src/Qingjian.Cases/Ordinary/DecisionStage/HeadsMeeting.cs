@@ -17,7 +17,7 @@ internal sealed class HeadsMeeting(IOfficers people, Heads heads, IOfficials off
         "生态环境行政处罚办法第五十二条",
         it =>
             it.Steps.Where(each => each.On > it.Day).Select(each => $"{each.Step}（{BeijingTime.InChinese(each.On)}）").ToList() is [_, ..] laterSteps
-                ? $"讨论日期不能早于{string.Join("、", laterSteps)}。请核对日期；确是此前讨论的，须再次集体讨论。"
+                ? $"讨论日期不能早于{string.Join("、", laterSteps)}。请核对日期；如确是此前讨论，须再次集体讨论。"
                 : null
     )
     {
@@ -54,7 +54,7 @@ internal sealed class HeadsMeeting(IOfficers people, Heads heads, IOfficials off
                 it.Voters.FirstOrDefault(each => each.Post is null && !heads.IsHead(each.Person, it.On) && !it.Work.Caller.Is(each.Person.PersonId))?.Person
                     is { } person
                     ? $"{person.Name}（{person.Organisation.ShortName}{person.JobTitle}）不是生态环境部门的负责人，只能列席，不参与表决，请填写在“其他列席人员”中。"
-                        + "如确为负责人，请安全管理员在人员名录中写明职务（如副局长），或授予局领导岗位。"
+                        + "如确为负责人，请安全管理员在人员名录中填写职务（如副局长），或授予局领导岗位。"
                     : null
             )
             {

@@ -71,7 +71,7 @@ internal sealed partial class PardonRules(GroundsOnFile groundsOnFile, IDiscreti
                 "以其他情形不予处罚的，写明条款",
                 Article,
                 it => it.FindGround() == PardonGround.Other && !CitationPattern.IsMatch(it.Words),
-                "以其他情形不予处罚的，须有法律、法规或规章的条款。请填写名称和条款，例如“某法第十条”。"
+                "以其他情形不予处罚时，须有法律、法规或规章的条款。请填写名称和条款，例如“某法第十条”。"
             )
             {
                 Field = "basis",

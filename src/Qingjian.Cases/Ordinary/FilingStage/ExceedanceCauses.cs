@@ -22,7 +22,7 @@ internal sealed record ExceedanceCauses(IReadOnlyList<string> Codes, string? Dec
         // A permit need not state a concentration for every pollutant, so holding one does not decide.
         var advice = isDenied
             ? "以上记载不一致，请核实后选择案由。"
-            : "请查看排污许可证：载明了该项许可排放浓度的，选超过许可排污的案由，并在案情中写明该浓度；未载明或无证的，选超标排放的案由。";
+            : "请查看排污许可证：如已载明该项许可排放浓度，请选择超过许可排污的案由，并在案情中注明该浓度；如未载明或无证，请选择超标排放的案由。";
         return new(
             isAffirmed || exceedsPermit ? [ofPermit, ofStandard] : [ofStandard, ofPermit],
             Decided: null,

@@ -27,11 +27,11 @@ internal sealed class RevokeFiling(CaseServices services, ICrimeHints hints) : C
 {
     internal sealed record Request(
         long Version,
-        [FormField("不符合的立案条件", Hint = "四项条件均仍具备的，不能撤销立案；情节轻微的，应当决定不予处罚")] FailedCondition? Failed,
+        [FormField("不符合的立案条件", Hint = "如四项条件均仍具备，不能撤销立案；如情节轻微，应当决定不予处罚")] FailedCondition? Failed,
         [FormField("理由", MaxLength = FormFieldAttribute.Paragraphs)] string Reason
     ) : IRequest, IHasReason
     {
-        [FormField("新情况的证明材料", Optional = true, Hint = "已经告知过拟作处罚的，必须上传")]
+        [FormField("新情况的证明材料", Optional = true, Hint = "如已经告知过拟作处罚，必须上传")]
         public IReadOnlyList<string>? FileIds { get; init; }
     }
 
@@ -58,7 +58,7 @@ internal sealed class RevokeFiling(CaseServices services, ICrimeHints hints) : C
                 "告知过拟作处罚的，有新情况的证明",
                 Article,
                 it => it.Request.FileIds is not [_, ..] && it.Case.ListRoundsOfParty().Exists(round => round.Notice is not null),
-                "本案经审查认定违法，并已告知拟作的处罚。撤销立案须有新情况，请上传证明材料；情节轻微的，应当决定不予处罚。"
+                "本案经审查认定违法，并已告知拟作的处罚。撤销立案须有新情况，请上传证明材料；如情节轻微，应当决定不予处罚。"
             )
             {
                 Field = "fileIds",

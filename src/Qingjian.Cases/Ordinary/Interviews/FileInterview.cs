@@ -8,7 +8,7 @@ internal sealed class FileInterview(CaseServices services) : SubProcedureAction<
 {
     internal sealed record Request(
         long Version,
-        [FormField("签名的笔录", Hint = "建议扫描成一个文件；逐页拍照的，按页序上传")] IReadOnlyList<string> FileIds,
+        [FormField("签名的笔录", Hint = "建议扫描成一个文件；如逐页拍照，请按页序上传")] IReadOnlyList<string> FileIds,
         [FormField("证明内容", MaxLength = 500, Hint = "写入告知书和决定书的证据清单", From = InterviewFact.Proves)] string Proves,
         [FormField("被询问人拒绝签名的情况", Optional = true, MaxLength = 500, Hint = "拒绝签名时填写：理由和见证人或录像，并在笔录上注明")]
             string? Refused = null

@@ -18,7 +18,7 @@ internal sealed class AddEvidence(CaseServices services) : CaseAction<AddEvidenc
         [FormField("提供单位或个人", From = PartyFact.Name)] string Provider,
         [FormField("证明内容", MaxLength = FormFieldAttribute.Paragraphs)] string Proves,
         [FormField("这是监测报告，结果须告知当事人", Optional = true)] bool MonitoringReport,
-        [FormField("结果告知日期", Optional = true, Hint = "已告知的填写；未告知的在证据列表中制作监测结果告知书并送达。")] DateOnly? ResultToldOn,
+        [FormField("结果告知日期", Optional = true, Hint = "如已告知，请填写；如未告知，请在证据列表中制作监测结果告知书并送达。")] DateOnly? ResultToldOn,
         long Version,
         [FormField("证明哪一项", Optional = true, Hint = "营业执照、质控记录等请选择对应事项；也可以随后在“对应证据”中逐项勾选。")] ProofPoint? Point = null
     ) : IRequest;

@@ -51,9 +51,9 @@ internal sealed class AssessFine(CaseServices services, IDiscretionServices weig
         Liability.NotChild.For<WeighingInput>(it => (it.Work.Case, it.One)),
         new("no-basis", "该项违法行为已经选定法律依据", "", it => it.One.Law is null, "请先选定法律依据，再作裁量。"),
         new("no-fine", "所选档次规定了罚款", "", it =>
-            it.One.CarriesNoFine() ? $"{it.One.Law!.Chosen.PenaltyLaw}的该档未规定罚款，无须裁量；符合另一档的条件的，请重新选定法律依据。" : null
+            it.One.CarriesNoFine() ? $"{it.One.Law!.Chosen.PenaltyLaw}的该档未规定罚款，无须裁量；如符合另一档的条件，请重新选定法律依据。" : null
         ),
-        new("fine-amount", "罚款数额大于零", "", it => it.Ask.Confirmed <= Money.Zero, "罚款数额须大于零；不予罚款的请在调查报告中建议。")
+        new("fine-amount", "罚款数额大于零", "", it => it.Ask.Confirmed <= Money.Zero, "罚款数额须大于零；如不予罚款，请在调查报告中建议。")
         {
             Field = "confirmed",
         },

@@ -49,7 +49,7 @@ internal sealed class ChooseBasis(CaseServices services, CaseLaw law, Statutes s
             it is { Entered: { } entered, Recorded: { } recorded }
             && entered != recorded
             && !(await it.Work.LoadEvidence()).Any(piece => piece is { Origin: "file", Point: not ProofPoint.Party } && !piece.CameWithClue())
-                ? $"现场检查笔录记载的金额是{recorded:0.##}元。另有审计报告、合同等证据的，请先“登记证据”。"
+                ? $"现场检查笔录记载的金额是{recorded:0.##}元。另有审计报告、合同等证据时，请先“登记证据”。"
                 : null
     )
     {

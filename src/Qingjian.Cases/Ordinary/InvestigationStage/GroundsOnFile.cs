@@ -81,7 +81,7 @@ internal sealed class GroundsOnFile(IDiscretionServices weighing)
             if (isApplied && await FindContradiction(it.Work, it.Case.Violations()[ground.Violation - 1], ground.ItemId) is { } contradiction)
                 return it.Case.PrefixViolation(
                     ground.Violation,
-                    $"已认定的“{ground.Name}”与案卷不符，{contradiction}。请撤回该清单事项；调查报告已经提交的，须先“退回补充调查”。"
+                    $"已认定的“{ground.Name}”与案卷不符，{contradiction}。请撤回该清单事项；如调查报告已经提交，须先“退回补充调查”。"
                 );
         }
         return null;

@@ -90,6 +90,6 @@ internal static class ProposedFines
                 Fine = sum,
                 Parts = decidedParts,
             }
-            : Refusal.OfField("fine-parts", "fines", "多项违法行为分别裁量，改变罚款数额的，请逐项填写。");
+            : Refusal.OfField("fine-parts", "fines", "多项违法行为分别裁量，如需改变罚款数额，请逐项填写。");
     }
 }

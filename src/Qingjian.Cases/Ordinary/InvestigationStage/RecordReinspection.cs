@@ -10,7 +10,7 @@ internal sealed class RecordReinspection(CaseServices services, FileStore files)
     /// <param name="On">Beijing day of the re-inspection.</param>
     internal sealed record Request(
         [FormField("复查日期", From = OrderFact.ReinspectionDay)] DateOnly On,
-        [FormField("复查结果", Hint = "登记为已改正的，不再按日连续处罚。违法行为已经停止、只是未交报告的，不属于仍在继续。")] ReinspectionFinding Finding,
+        [FormField("复查结果", Hint = "登记为已改正后，不再按日连续处罚。如违法行为已经停止，只是未交报告，则不属于仍在继续。")] ReinspectionFinding Finding,
         [FormField("复查情况", MaxLength = FormFieldAttribute.Paragraphs, From = OrderFact.ReinspectionNote)] string Note,
         long Version
     ) : IRequest

@@ -13,7 +13,11 @@ internal sealed class ReportNoViolation(CaseServices services, PenaltyRules pena
     internal sealed record Request(
         long Version,
         [FormField("调查经过", MaxLength = FormFieldAttribute.Paragraphs, From = ReportFact.Course)] string Course,
-        [FormField("违法事实不能成立的理由", MaxLength = FormFieldAttribute.Paragraphs, Hint = "写明查明的情况，或欠缺的证据；写入调查报告和不予处罚决定书。")]
+        [FormField(
+            "违法事实不能成立的理由",
+            MaxLength = FormFieldAttribute.Paragraphs,
+            Hint = "请填写查明的情况或欠缺的证据，内容将写入调查报告和不予处罚决定书。"
+        )]
             string Conclusion
     ) : IRequest;
 

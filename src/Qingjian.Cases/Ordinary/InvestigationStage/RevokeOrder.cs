@@ -9,7 +9,7 @@ internal sealed class RevokeOrder(CaseServices services) : PaperAction<RevokeOrd
     internal sealed record Request(
         long Version,
         [FormField("撤销的机关", Usual = UndoneBy.Agency)] UndoneBy By,
-        [FormField("理由", MaxLength = 1000, Hint = "写入文书；被复议机关或法院撤销的，写明其文书的名称和文号")] string Reason,
+        [FormField("理由", MaxLength = 1000, Hint = "内容将写入文书；如被复议机关或法院撤销，请填写其文书的名称和文号")] string Reason,
         [FormField("复议决定书或判决书", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IRequest, IHasReason;
 

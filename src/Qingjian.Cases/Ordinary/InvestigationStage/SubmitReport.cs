@@ -51,7 +51,7 @@ internal sealed class SubmitReport(
             MaxLength = 1000,
             Optional = true,
             Code = "gains-unfound",
-            Hint = "写明所得的款项、算法和证据；写入调查报告、告知书和决定书。",
+            Hint = "请填写所得的款项、算法和证据，内容将写入调查报告、告知书和决定书。",
             From = ReportFact.Returned
         )]
         public string? GainsFound { get; init; }
@@ -66,13 +66,13 @@ internal sealed class SubmitReport(
             MaxLength = 500,
             Optional = true,
             Code = "goods",
-            Hint = "写明名称和数量，如“2蒸吨燃煤锅炉1台”；写入告知书和决定书。",
+            Hint = "请填写名称和数量，如“2蒸吨燃煤锅炉1台”，内容将写入告知书和决定书。",
             From = ReportFact.Returned
         )]
         public string? Goods { get; init; }
 
         /// <inheritdoc cref="Penalty.Licence"/>
-        [FormField("暂扣或吊销的证件", Optional = true, Code = "licence", Hint = "写明名称和编号；写入告知书和决定书。", From = ReportFact.Returned)]
+        [FormField("暂扣或吊销的证件", Optional = true, Code = "licence", Hint = "请填写名称和编号，内容将写入告知书和决定书。", From = ReportFact.Returned)]
         public string? Licence { get; init; }
 
         /// <inheritdoc cref="Penalty.Period"/>
@@ -124,7 +124,7 @@ internal sealed class SubmitReport(
         public string? ReviewRule { get; init; }
 
         /// <inheritdoc cref="Report.Ended"/>
-        [FormField("违法行为已经改正或终止，没有需要改正的事项", Optional = true, Hint = "勾选的，决定书不再责令改正。", From = ReportFact.Returned)]
+        [FormField("违法行为已经改正或终止，没有需要改正的事项", Optional = true, Hint = "勾选后，决定书不再责令改正。", From = ReportFact.Returned)]
         public bool Ended { get; init; }
 
         [FormField(PartyStanding.Label, Optional = true, From = PartyFact.Status)]
@@ -224,7 +224,7 @@ internal sealed class SubmitReport(
             new("penalty-condition", "另有条件或须由其他机关决定的处罚种类，写明了依据", "", it =>
                 ListUncitedKinds(it) is [_, ..] uncitedKinds && ListUnprovidedKinds(it).Count == 0
                     ? $"{CaseText.CiteBasis(it.Case.PunishedViolations(it.Penalty))}规定的{string.Join("、", uncitedKinds)}另有条件，或不由本机关自行决定。如条件成立，请在“选定法律依据”中认定；"
-                        + "如须报政府批准或由其他机关决定，请在作出决定后“移送其他机关”；已经批准或本机关即为有权机关的，请填写所依据的条款。"
+                        + "如须报政府批准或由其他机关决定，请在作出决定后“移送其他机关”；如已经批准或本机关即为有权机关，请填写所依据的条款。"
                     : null
             )
             {
@@ -251,7 +251,7 @@ internal sealed class SubmitReport(
             },
             new("either-or", "条文规定二者择一的，不同时建议", "", it =>
                 it.Penalty.Instead && OrderedPenalties.ListReplacedKinds(law, it.Case, it.Penalty, it.Work.Today).Find(it.Penalty.HasKind) is { } replacedKind
-                    ? $"条文规定二者择一：改报其他机关的，不能同时建议{replacedKind}。请取消其中一项。"
+                    ? $"条文规定二者择一：如改报其他机关，则不能同时建议{replacedKind}。请取消其中一项。"
                     : null
             )
             {

@@ -11,7 +11,7 @@ internal static class AssertedDefiance
         "行政处罚法第四十条",
         async it =>
             IsAsserted(it) && !(await it.Work.LoadEvidence()).Any(piece => piece.Origin == "file" && piece.Name.Contains("责令", StringComparison.Ordinal)),
-        "认定了拒不改正，但案卷中没有相应的责令改正和复查记录。请先责令改正并“登记复查”；如此前已另行责令，请将该文书登记为证据，名称中写明“责令”；否则请在“选定法律依据”中取消这一认定。"
+        "认定了拒不改正，但案卷中没有相应的责令改正和复查记录。请先责令改正并“登记复查”；如此前已另行责令，请将该文书登记为证据，名称中注明“责令”；否则请在“选定法律依据”中取消这一认定。"
     );
 
     public static IEnumerable<string> ListDoubts(Proposal it)

@@ -109,7 +109,7 @@ internal static class BasisRules
         OldOrLighter.Rule,
         it =>
             it.Compared?.Only is { } only && (it.Choice.Within != only || it.Choice.Condition is null)
-                ? $"行为时的条款只处罚“{only}”的情形。如本案属于这一情形，请在“选定法律依据”中写明事实；不属于的，不能按该案由处罚。"
+                ? $"行为时的条款只处罚“{only}”的情形。如本案属于这一情形，请在“选定法律依据”中填写事实；如不属于，则不能按该案由处罚。"
                 : null
     )
     {
@@ -173,7 +173,7 @@ internal static class BasisRules
     [
         new("condition-unsaid", "适用有条件的档次的，写明认定该情形的事实", "", it =>
             it.Choice is { Condition: null } choice && (choice.Found.Count > 0 || (it.Chosen.GetTier().If is not null && !it.ConditionWaits))
-                ? $"适用了“{choice.DescribeConditions()}”的规定，但未写明认定这一情形的事实。请在“选定法律依据”中写明。"
+                ? $"适用了“{choice.DescribeConditions()}”的规定，但未写明认定这一情形的事实。请在“选定法律依据”中填写。"
                 : null
         )
         {
@@ -194,7 +194,7 @@ internal static class BasisRules
         },
         new("old-law-unsaid", "新旧法无法区分轻重的，写明适用所选法律的理由", OldOrLighter.Rule, it =>
             it is { Compared.NeedsReason: true, Choice.OldLawReason: null }
-                ? $"适用了{(it.Chosen.InForceOnActDay ? "旧法" : "新法")}，未写明理由（{OldOrLighter.Rule}）。{it.Compared.Said}请在“选定法律依据”中写明，理由将写入决定书。"
+                ? $"适用了{(it.Chosen.InForceOnActDay ? "旧法" : "新法")}，未写明理由（{OldOrLighter.Rule}）。{it.Compared.Said}请在“选定法律依据”中填写，理由将写入决定书。"
                 : null
         )
         {

@@ -272,7 +272,7 @@ internal sealed class CaseLaw(Rulebook book, Statutes? statutes = null)
             "limitation",
             "harm",
             harm == HarmDone.None
-                ? $"{lapseText}，不再给予行政处罚。造成危害后果、适用更长期限的，请注明危害后果。"
+                ? $"{lapseText}，不再给予行政处罚。如因造成危害后果而适用更长期限，请注明危害后果。"
                 : $"{lapseText}（{(key == "limitation_harm" ? "已按造成危害后果计算" : "行为发生时，造成污染的没有更长的期限")}），不再给予行政处罚。"
         );
     }

@@ -52,7 +52,7 @@ internal sealed record DailyFine(
     public Money Total => PerDay * Days;
 
     public const string NotByHand =
-        "按日连续处罚的事实和数额由原罚款数额和各轮复查确定。" + "请在原案中责令改正、登记复查，再在本案“重新计罚”；调查已经终结的，先“退回补充调查”。";
+        "按日连续处罚的事实和数额由原罚款数额和各轮复查确定。" + "请在原案中责令改正、登记复查，再在本案“重新计罚”；如调查已经终结，请先“退回补充调查”。";
 
     /// <summary>Whether the first decision is still in force with the fine from which this daily fine was calculated.</summary>
     public async Task<bool> IsFounded(CaseWork work)

@@ -75,7 +75,7 @@ internal sealed class DiscussionLaw(Heads heads, CaseLaw law, IOptions<Discussio
         penalty.Other.Intersect(rule.DiscussedKinds).ToList() is [_, ..] kinds ? $"拟{string.Join("、", kinds)}"
         : DescribeAmountReached(penalty, rule.DiscussedFrom) is { } reached ? reached
         : penalty.HasKind(PenaltyKinds.Goods) || (penalty.HasKind(PenaltyKinds.Confiscation) && penalty.Confiscated is null)
-            ? $"拟没收的数额没有载明，不能排除达到 {rule.DiscussedFrom} 元"
+            ? $"拟没收的数额未载明，不能排除达到集体讨论标准（{rule.DiscussedFrom} 元）"
         : null;
 
     private static string? DescribeAmountReached(Penalty penalty, Money min)

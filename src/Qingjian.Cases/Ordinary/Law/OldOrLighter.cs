@@ -46,7 +46,7 @@ internal sealed record LawComparison(IReadOnlyList<LawCandidate> Options, string
     public string? CheckCeiling(Money? fine) =>
         fine > Ceiling
             ? (Ceiling == Money.Zero ? Said : $"罚款{fine}元高于较轻的{Other!.PenaltyLaw}所允许的数额。它规定的最高额 {Ceiling?.InFigures()} 元。")
-                + $"新旧法不同的，罚款不得重于较轻的一方（{OldOrLighter.Rule}）。请在调查阶段改选较轻的依据，或者在其幅度内重新裁量。"
+                + $"新旧法不同时，罚款不得重于较轻的一方（{OldOrLighter.Rule}）。请在调查阶段改选较轻的依据，或者在其幅度内重新裁量。"
             : null;
 }
 

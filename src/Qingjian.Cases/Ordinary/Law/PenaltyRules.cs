@@ -90,7 +90,7 @@ internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements, OneFi
                 "没收违法所得的，写明数额",
                 "行政处罚法第二十八条第二款",
                 it => it.OnOwnReport && it.Penalty.HasKind(PenaltyKinds.Confiscation) && it.Penalty.Confiscated is null,
-                "没收违法所得须写明数额。"
+                "没收违法所得须填写数额。"
             )
             {
                 Field = "confiscated",
@@ -101,7 +101,7 @@ internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements, OneFi
                 "没收违法所得的，写明数额的认定方式",
                 "",
                 it => it.OnOwnReport && it.Penalty.HasKind(PenaltyKinds.Confiscation) && it.Penalty.GainsFound is null,
-                "没收违法所得须写明数额的认定方式：所得的款项、算法和证据。"
+                "没收违法所得须填写数额的认定方式：所得的款项、算法和证据。"
             )
             {
                 Field = "gainsFound",
@@ -112,7 +112,7 @@ internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements, OneFi
                 "没收非法财物的，写明名称和数量",
                 "",
                 it => it.OnOwnReport && it.Penalty.HasKind(PenaltyKinds.Goods) && it.Penalty.Goods is null,
-                "没收非法财物须写明名称和数量。"
+                "没收非法财物须填写名称和数量。"
             )
             {
                 Field = "goods",
@@ -123,7 +123,7 @@ internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements, OneFi
                 "暂扣或吊销许可证件的，写明名称和编号",
                 "",
                 it => it.OnOwnReport && it.Penalty.Other.Any(PenaltyKinds.TakesLicence) && it.Penalty.Licence is null,
-                "暂扣或吊销许可证件须写明证件的名称和编号。"
+                "暂扣或吊销许可证件须填写证件的名称和编号。"
             )
             {
                 Field = "licence",
@@ -161,7 +161,7 @@ internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements, OneFi
             it.OnOwnReport
             && ElementProof.DescribeGaps((await LoadProofs(it.Work)).Where(each => !each.IsExplained(it.Case)), it.Case.PunishedViolations(it.Penalty))
                 is { } gaps
-                ? $"{gaps}尚无证据，不能建议处罚。请“登记证据”；已有的证据能够证明的，请在“对应证据”中勾选；如无须另行取证，请在报告中写明理由，但监测数据不能用理由代替。"
+                ? $"{gaps}尚无证据，不能建议处罚。请“登记证据”；如已有的证据能够证明，请在“对应证据”中勾选；如无须另行取证，请在报告中填写理由，但监测数据不能用理由代替。"
                 : null
         )
         {

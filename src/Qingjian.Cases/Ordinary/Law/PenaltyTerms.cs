@@ -27,7 +27,7 @@ internal static partial class PenaltyTerms
             "责令限期拆除的，写明拆除的期限",
             Article,
             it => it.Penalty.HasKind(Demolition) && it.Penalty.WithinDays is null,
-            "责令限期拆除须写明期限。请填写履行期限的日数。"
+            "责令限期拆除须有期限。请填写履行期限的日数。"
         )
         {
             Field = "withinDays",
@@ -115,7 +115,7 @@ internal static partial class PenaltyTerms
                 ? null
                 : "期限须是确定的时间。请按“一个月”“一年”的形式填写。";
         return it.Penalty.Other.FirstOrDefault(kind => kind != Halt && TakesPeriod(kind, it.Case.PunishedViolations(it.Penalty))) is { } timed
-            ? $"{timed}须写明期限。请按条文填写，例如“一年”；条文禁止从业而未规定期限时，填“长期”。"
+            ? $"{timed}须有期限。请按条文填写，例如“一年”；条文禁止从业而未规定期限时，填“长期”。"
             : null;
     }
 }

@@ -61,7 +61,7 @@ internal static class HearingRules
         "当事人的陈述申辩已经复核",
         "生态环境行政处罚办法第四十五条",
         it => it.Defence?.Unanswered == true,
-        "当事人的陈述申辩尚未复核。请逐条写明是否采纳及理由。"
+        "当事人的陈述申辩尚未复核。请逐条填写是否采纳及理由。"
     )
     {
         MustKeepHolding = true,

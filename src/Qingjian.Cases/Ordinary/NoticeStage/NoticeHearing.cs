@@ -60,7 +60,7 @@ internal sealed class NoticeHearing(CaseServices services, Rulebook book, IOffic
                     ? Refusal.OfField(
                         "hearing-secret",
                         it.Request.Secret is null ? "secret" : "secretReason",
-                        "涉及国家秘密、商业秘密或个人隐私的，听证才不公开举行。请选择事由并写明具体情况；公开举行的，两项均留空。"
+                        "仅在涉及国家秘密、商业秘密或个人隐私时，听证才不公开举行。请选择事由并填写具体情况；如公开举行，两项均请留空。"
                     )
                     : null
             ),
@@ -152,7 +152,7 @@ internal sealed class NoticeHearing(CaseServices services, Rulebook book, IOffic
     {
         for (var day = today; day < today.AddMonths(2); day = day.AddDays(1))
             if (CheckNoticePeriod(BeijingTime.StartOf(day), today, book, "") is null)
-                return $"请改期：今天送达的，最早可以定在{BeijingTime.InChinese(day)}。";
+                return $"请改期：如今天送达，最早可以定在{BeijingTime.InChinese(day)}。";
         return "请改期。";
     }
 

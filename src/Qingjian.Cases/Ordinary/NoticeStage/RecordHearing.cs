@@ -55,7 +55,7 @@ internal sealed class RecordHearing(CaseServices services) : CaseAction<RecordHe
                 "未到场的，不同时登记中途退出或拒绝签字",
                 "",
                 it => it.Request.PartyAbsent && (it.Request.PartyLeft || !string.IsNullOrWhiteSpace(it.Request.RefusalToSign)),
-                "当事人未到场的，不能同时登记中途退出或拒绝签字。请核对后只填一项。"
+                "已选择“当事人未到场”，不能同时登记中途退出或拒绝签字，请核对。"
             )
             {
                 Field = "partyAbsent",
@@ -65,7 +65,7 @@ internal sealed class RecordHearing(CaseServices services) : CaseAction<RecordHe
                 "调查人员到场举证，当事人可以申辩和质证",
                 "行政处罚法第六十四条第七项",
                 it => it.Request is { EvidenceExamined: false, PartyAbsent: false, PartyLeft: false },
-                "调查人员未到场举证，或当事人未能质证的，不能作为已经举行的听证。请承办人另定日期，重新“通知听证”。"
+                "如调查人员未到场举证，或当事人未能质证，则不能作为已经举行的听证。请承办人另定日期，重新“通知听证”。"
             )
             {
                 Field = "evidenceExamined",

@@ -10,7 +10,7 @@ internal sealed class RecordStatement(CaseServices services, FileStore files) : 
         [FormField("陈述申辩的内容", MaxLength = FormFieldAttribute.Paragraphs), SignerLabel("陈述申辩")] string Text,
         [FormField("当事人提交的材料", Optional = true), SignerLabel("附件")] IReadOnlyList<string> FileIds,
         long Version,
-        [FormField("提出日期", Optional = true, Hint = "当面提交的填收到的日期，邮寄的填邮戳日期。", From = ClockFact.Today)] DateOnly? On = null
+        [FormField("提出日期", Optional = true, Hint = "如当面提交，请填写收到的日期；如邮寄，请填写邮戳日期。", From = ClockFact.Today)] DateOnly? On = null
     ) : IRequest;
 
     protected override Task<bool> IsOffered(CaseWork work) => PassesRules(work);

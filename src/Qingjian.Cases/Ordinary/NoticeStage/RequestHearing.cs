@@ -9,7 +9,7 @@ internal sealed class RequestHearing(CaseServices services, FileStore files) : C
     internal sealed record Request(
         [FormField("申请听证的理由", MaxLength = FormFieldAttribute.Paragraphs, Optional = true)] string Reason,
         long Version,
-        [FormField("提出日期", Optional = true, Hint = "当面提交的填收到的日期，邮寄的填邮戳日期。", From = ClockFact.Today)] DateOnly? On = null,
+        [FormField("提出日期", Optional = true, Hint = "如当面提交，请填写收到的日期；如邮寄，请填写邮戳日期。", From = ClockFact.Today)] DateOnly? On = null,
         [FormField("听证申请书", Optional = true)] string? FileId = null
     ) : IRequest;
 

@@ -78,7 +78,7 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
                 Lacks =
                 [
                     .. Lacks,
-                    new("对应证据", "linkEvidence", By) { Why = $"{gaps}尚无证据。建议处罚的，须登记证据、勾选已有的证据，或在报告中写明理由。" },
+                    new("对应证据", "linkEvidence", By) { Why = $"{gaps}尚无证据。如建议处罚，须登记证据、勾选已有的证据，或在报告中填写理由。" },
                 ],
             }
         : Act is "issueNotice" or "decide" ? this with { Warning = $"{gaps}没有证据。证据不足的不得处罚（行政处罚法第四十条），可以退回补充调查。" }

@@ -26,7 +26,7 @@ internal static class Cautions
     {
         var isSigningStep = act is "issueNotice" or "decide";
         if ((isSigningStep || (act == "proposeClosing" && caseFile.Decision is { NoPenalty: false })) && caseFile.IsTermUnset())
-            yield return "所选依据规定了须限期完成的事项，本案尚未确定期限。如尚未完成，请承办人“责令改正”，写明事项和期限并送达。";
+            yield return "所选依据规定了须限期完成的事项，本案尚未确定期限。如尚未完成，请承办人“责令改正”，填写事项和期限并送达。";
         if (act == "decide" && caseFile.Rectification is { ReinspectedOn: null } order)
             yield return $"责令改正的期限到{BeijingTime.InChinese(order.Due)}，尚未复查，改正情况不明；已经改正的，可能应当从轻（行政处罚法第三十二条）。";
         if (!isSigningStep || caseFile.Daily is not null)

@@ -56,7 +56,7 @@ internal sealed class CorrectParty(CaseServices services, ISources sources) : Ca
                 "已有处罚决定的，不更换当事人",
                 "",
                 it => (it.Another || it.Renamed) && (it.Case.Decision is not null || it.Case.Daily is not null),
-                "已有处罚决定以现有当事人作出，不能再更换当事人。决定以后更名、合并或分立的，请“登记当事人变动”；如名称有笔误，请对决定书“补正文书”；当事人认定错误的，须先撤销决定。"
+                "已有处罚决定以现有当事人作出，不能再更换当事人。如在决定以后更名、合并或分立，请“登记当事人变动”；如名称有笔误，请对决定书“补正文书”；如当事人认定错误，须先撤销决定。"
             )
             {
                 Field = "name",
@@ -77,7 +77,7 @@ internal sealed class CorrectParty(CaseServices services, ISources sources) : Ca
                 && it.Case.EnterpriseId is { } id
                 && await sources.FindEnterprise(id, it.Work.Cancellation) is { CreditCode: { } registered } source
                 && (it.Party.Kind == PartyKind.Person || it.Party.CreditCode != registered)
-                    ? $"本案记在{source.Name}（{registered}）的档案中。档案中的代码有误的，请先更正企业档案；当事人是另一家单位或个人的，请撤销立案后另行立案。"
+                    ? $"本案记在{source.Name}（{registered}）的档案中。如档案中的代码有误，请先更正企业档案；如当事人是另一家单位或个人，请撤销立案后另行立案。"
                     : null
             )
             {

@@ -36,7 +36,7 @@ internal static partial class Liability
             YouthCondition,
             AgeArticle,
             it => it.Case.Party.IsMinorOn(it.One.ActTo) && it.One.Assessment is { Adjustment: not ("从轻" or "减轻") },
-            "按身份证号码，当事人行为时不满十八周岁，应当从轻或减轻处罚。请重新“裁量”；调查报告已经提交的，须先“退回补充调查”。"
+            "按身份证号码，当事人行为时不满十八周岁，应当从轻或减轻处罚。请重新“裁量”；如调查报告已经提交，须先“退回补充调查”。"
         )
             .ForEach<Proposal>(ListPunished)
             .When(it => it.Penalty.Fine is not null && it.Case.Daily is null),

@@ -13,7 +13,7 @@ internal sealed class NameAgent(CaseServices services, FileStore files) : CaseAc
         [FormField("工作单位和职务", MaxLength = 100, Example = "例如：某某律师事务所律师")] string Post,
         [FormField("代理权限", Example = "例如：陈述、申辩、质证，签收文书")] string Powers,
         [FormField("授权委托书")] IReadOnlyList<string> FileIds,
-        [FormField("不再委托的代理人", Optional = true, MaxLength = 40, Hint = "更换代理人的，填写原代理人的姓名。")] string? Replaces = null
+        [FormField("不再委托的代理人", Optional = true, MaxLength = 40, Hint = "如更换代理人，请填写原代理人的姓名。")] string? Replaces = null
     ) : IRequest;
 
     protected override Task<bool> IsOffered(CaseWork work) => PassesRules(work);

@@ -77,7 +77,7 @@ internal sealed record PartyInput(PartyForm? Form, string? Name)
         if (code.Length > 0 && needsCheck && !Vocabulary.CreditCode.Read(code).Try(out _, out var why))
             faults.Add(
                 field,
-                IdentityNumber.IsValid(code) ? "所填为身份证号码，不是统一社会信用代码。当事人是个人的，请将类别选为“自然人”。" : why.Message + "。"
+                IdentityNumber.IsValid(code) ? "所填为身份证号码，不是统一社会信用代码。如当事人是个人，请将类别选为“自然人”。" : why.Message + "。"
             );
         return code.Length > 0 ? code : null;
     }

@@ -19,7 +19,7 @@ internal sealed partial class PartyStanding(ISources sources)
         Condition = "当事人没有注销、死亡，也未被其他单位承受",
         Article = "生态环境行政处罚办法第三十六条";
 
-    private const string Ending = "请由负责人“终止调查”；调查报告已经提交的，须先“退回补充调查”。";
+    private const string Ending = "请由负责人“终止调查”；如调查报告已经提交，须先“退回补充调查”。";
 
     // The words that may stand between a subject and its verb.
     private const string Adverbs = "(?:现|早|已经?|于[^，。；]{0,12}?[年月日]|被|依法|办理了?|完成了?|核准|工商|简易)*";
@@ -86,7 +86,7 @@ internal sealed partial class PartyStanding(ISources sources)
         caseFile.Party switch
         {
             { Form: PartyForm.IndividualBusiness } party when party.HasEnded() || SaysEnded(party, caseFile.AllFacts()) =>
-                $"个体工商户已经注销，或经营者已经死亡。如已注销，请“补正当事人信息”，以经营者本人为当事人；死亡的，{Ending}",
+                $"个体工商户已经注销，或经营者已经死亡。如已注销，请“补正当事人信息”，以经营者本人为当事人；如已死亡，{Ending}",
             var party when party.HasEnded() => $"当事人已经注销且没有承受人，或已经死亡，不能再对其处罚。{Ending}",
             var party when party.HasSuccessor() && caseFile.Daily is null =>
                 $"当事人的权利义务已由{party.NameDebtors()}承受，不能再以原名义处罚。请“补正当事人信息”，以承受人为当事人。",

@@ -9,13 +9,13 @@ internal sealed class RecordPartyEvent(CaseServices services) : CaseAction<Recor
 
     internal sealed record Request(
         long Version,
-        [FormField("变动情况", Hint = "分立的，每个承受人登记一次。如登记有误，请按正确的情况重新登记。")] PartyEventKind Kind,
+        [FormField("变动情况", Hint = "当事人分立时，每个承受人登记一次。如登记有误，请按正确的情况重新登记。")] PartyEventKind Kind,
         [FormField("变动或核实的日期", NotFuture = true)] DateOnly On,
         [FormField("证明材料", Hint = "登记机关的查询结果、变更或注销登记通知书、合并协议、死亡证明等。")] string FileId,
         [FormField("新名称或承受人名称", Optional = true, MaxLength = 100)] string? Name = null,
-        [FormField("统一社会信用代码", Optional = true, MaxLength = 30, Hint = "变更名称的无需填写。")] string? CreditCode = null,
-        [FormField("法定代表人或负责人", Optional = true, MaxLength = 50, Hint = "变更名称而此项未变的无需填写。")] string? Representative = null,
-        [FormField("住所", Optional = true, Hint = "变更名称而此项未变的无需填写。")] string? Address = null
+        [FormField("统一社会信用代码", Optional = true, MaxLength = 30, Hint = "变更名称时无需填写。")] string? CreditCode = null,
+        [FormField("法定代表人或负责人", Optional = true, MaxLength = 50, Hint = "如变更名称而此项未变，无需填写。")] string? Representative = null,
+        [FormField("住所", Optional = true, Hint = "如变更名称而此项未变，无需填写。")] string? Address = null
     ) : IRequest;
 
     protected override Rule<CaseRequest<Request>>[] RequestRules =>

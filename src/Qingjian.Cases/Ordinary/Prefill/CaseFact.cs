@@ -50,7 +50,7 @@ internal sealed class CourseFactSource(CaseServices services, Debts debts) : Cas
             CaseFact.NotifiedFine => caseFile.Notice is { } notice ? KnownValue.Of(notice.Penalty.Fine, "取自事先告知书", $"/papers/{notice.PaperId}") : null,
             CaseFact.PaymentDay => form.FindOnlyPossibleDay(caseFile.FirstDecision()?.On, "决定今天作出"),
             CaseFact.FineOwed => KnownValue.Of((await LoadDebt(caseFile, form))?.Expected, "取自罚款台账：本期应缴的罚款"),
-            CaseFact.LateFeeOwed => KnownValue.Of((await LoadDebt(caseFile, form))?.LateFee, "取自罚款台账：算至今天，此前缴款的请按票据修改"),
+            CaseFact.LateFeeOwed => KnownValue.Of((await LoadDebt(caseFile, form))?.LateFee, "取自罚款台账：算至今天，如此前已缴款，请按票据修改"),
             CaseFact.GainsOwed => KnownValue.Of((await LoadDebt(caseFile, form))?.Confiscated, "取自罚款台账：尚未缴纳的违法所得"),
             CaseFact.Court => KnownValue.Of(caseFile.Agency.Court, "取自本机关的登记信息"),
             CaseFact.ClosingGround => KnownValue.Of(await FindClosingGround(caseFile, form), "按本案的执行情况选定"),

@@ -59,7 +59,7 @@ internal sealed class InterviewFactSource(CaseServices services) : CaseFactSourc
             return KnownValue.Of(previous.Text.Place, "取自上一份询问笔录", $"/interviews/{previous.Id}");
         return persons.LastVisit is { } visit && BeijingTime.DayOf(visit.StartedAt) == form.Today
             ? KnownValue.Of(visit.Content.Place, "取自今天的现场检查笔录", $"/inspections/{visit.Id}")
-            : KnownValue.Of(caseFile.Agency.Address, "默认为本机关地址，在别处询问的请修改");
+            : KnownValue.Of(caseFile.Agency.Address, "默认为本机关地址；如在其他地点询问，请修改");
     }
 
     /// <summary>The draft names the subject of the interview. It does not say that the interviewee admitted anything.</summary>

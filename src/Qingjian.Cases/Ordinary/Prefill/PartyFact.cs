@@ -37,7 +37,7 @@ internal sealed class PartyFactSource(CaseServices services, PartyStanding stand
     protected override async Task<KnownValue?> Find(PartyFact fact, Case caseFile, OpenedForm form) =>
         fact switch
         {
-            PartyFact.Name => KnownValue.Of(caseFile.Party.Name, "默认为当事人，不是当事人的请修改"),
+            PartyFact.Name => KnownValue.Of(caseFile.Party.Name, "默认为当事人；如不是当事人，请修改"),
             PartyFact.Address => await CiteConfirmation(caseFile, form, confirmed => confirmed.Address) ?? CiteAddress(caseFile.Party.ListDebtors()[0]),
             PartyFact.Attendee => await FindAttendee(caseFile, form),
             PartyFact.Receiver => await FindReceiver(caseFile, form),

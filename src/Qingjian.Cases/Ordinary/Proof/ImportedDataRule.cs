@@ -24,7 +24,7 @@ internal sealed class ImportedDataRule(MattersDb db, IExceedances exceedances)
             if (cards.FirstOrDefault(card => card is { Exceeded: true, FileIds.Count: > 0 } && card.ValueNow != card.Value) is not { } changed)
                 continue;
             if (cards.All(card => card.ValueNow is null))
-                return $"本案依据的导入数据已经更正或撤销，线索{clue.Number}的超标判定都不再成立。请“排除证据”；没有其他监测数据的，建议不予处罚。";
+                return $"本案依据的导入数据已经更正或撤销，线索{clue.Number}的超标判定都不再成立。请“排除证据”；如没有其他监测数据，请建议不予处罚。";
             var clueFacts = clue.Content.Split(ImportedEvidence.FilesSentencePrefix)[0].TrimEnd('。');
             if (it.Case.Violations().Any(one => one.Facts.Contains(clueFacts, StringComparison.Ordinal)))
                 return $"导入的数据已经更正，该项判定已变化：{changed.Sentence}请按当前的判定更正违法事实。";

@@ -29,7 +29,7 @@ internal sealed partial class RecordSampling(CaseServices services, ElementLaw l
         [FormField("采样人员", Hint = "两人以上，用顿号隔开。", From = SamplingFact.Detail)] string Samplers,
         [FormField("采样人员都有上岗资格，记录上的签名和时间已经核对", Optional = true, From = SamplingFact.Detail)] bool SamplersQualified,
         [FormField("当事人是否在场", From = SamplingFact.Detail)] Attendance Attendance,
-        [FormField("在场人或见证人", Optional = true, Hint = "写明身份；全程录像的写明录像的名称。", From = SamplingFact.Detail)] string? Attended,
+        [FormField("在场人或见证人", Optional = true, Hint = "请填写身份；如全程录像，请填写录像的名称。", From = SamplingFact.Detail)] string? Attended,
         [FormField("监测机构", From = SamplingFact.Laboratory)] string Laboratory,
         [FormField("资质认定证书（CMA）编号", From = SamplingFact.Certificate)] string Accreditation,
         [FormField("证书有效期至", From = SamplingFact.Certificate)] DateOnly AccreditedUntil,

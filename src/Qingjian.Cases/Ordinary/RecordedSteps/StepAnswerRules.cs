@@ -46,7 +46,7 @@ internal sealed partial class StepAnswerRules(Statutes statutes, EnforcementTime
                 "受委托保管的第三人不是本机关的办案人员",
                 "",
                 it => Receivers.IsInterested(it.Step.FindAnswer("保管人")?.Words, it.Work.Case.Roles.Select(role => role.Name)),
-                "办案人员不是第三人，不得个人保管查封、扣押的财物。请委托有保管条件的单位；由本机关保管的，不必办理本事项。"
+                "办案人员不是第三人，不得个人保管查封、扣押的财物。请委托有保管条件的单位；如由本机关保管，不必办理本事项。"
             ),
             new("step-goods", "所处置的财物及其理由与查封、扣押的清单相符", "", async it =>
                 (await it.Work.SubProcedures()).Select(procedure => procedure.CheckStep(it.Step)).OfType<string>().FirstOrDefault()

@@ -89,7 +89,7 @@ internal sealed partial record StepQuestion(string Label, StepQuestionType Type)
             StepQuestionType.Day or StepQuestionType.Moment => $"请选择{Label}，{(Future ? "不得早于今天" : "不得晚于当前时间")}。",
             StepQuestionType.Money => $"请填写{Label}，以元为单位，最多两位小数。",
             StepQuestionType.Choice => $"请从列表中选择{Label}。",
-            StepQuestionType.Tick => $"请核实后勾选“{Label}”；不符合的，不能办理本事项。",
+            StepQuestionType.Tick => $"请核实后勾选“{Label}”；如不符合，则不能办理本事项。",
             StepQuestionType.Names => $"请填写{Label}，至少两人，用顿号分隔。",
             StepQuestionType.Law => $"请填写{Label}，格式为“《……法》第……条”。条例、办法和通知不能作为依据。",
             _ => $"请填写{Label}。",

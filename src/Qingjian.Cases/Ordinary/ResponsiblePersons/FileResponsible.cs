@@ -54,7 +54,7 @@ internal sealed class ResponsibleMandate(CaseLaw law) : IMandate
                     LinkedCases.Step,
                     PersonsLaw.Article(one.Law.Chosen with { Tier = tier }),
                     "fileResponsible",
-                    $"{persons.Describe()}。请“对责任人员立案”；确实不处罚的，由承办人“说明不处罚责任人员的理由”。"
+                    $"{persons.Describe()}。请“对责任人员立案”；如确实不处罚，请承办人“说明不处罚责任人员的理由”。"
                 )
                 {
                     Early = true,

@@ -85,7 +85,7 @@ internal sealed class LinkedCases(MattersDb db, CaseLaw law, Clocks clocks)
         if (ListLiableViolations(caseFile).Count == 0)
             return Refusal.OfField("no-persons-fine", $"{prefix}persons", "所选案由和档次的条文未规定对责任人员罚款，不能对责任人员立案。");
         if (caseFile.Party is { Kind: PartyKind.Person, Post: null, Form: not null })
-            return Refusal.OfField("no-firm", $"{prefix}persons", "当事人是自然人，没有单位的责任人员。只处罚责任人员的，当事人一栏请填写其所在的单位。");
+            return Refusal.OfField("no-firm", $"{prefix}persons", "当事人是自然人，没有单位的责任人员。如只处罚责任人员，当事人一栏请填写其所在的单位。");
         var persons = new List<Party>();
         foreach (var one in typed)
         {

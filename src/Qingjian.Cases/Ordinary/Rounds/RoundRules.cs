@@ -16,7 +16,7 @@ internal sealed class RoundRules(PenaltyRules penalties)
         {
             foreach (var (source, round) in await ListExceededRounds(it.Work, it.Penalty))
                 if (!await HasOtherCause(it, source, round))
-                    return $"{DescribeRound(round)}，没有新的事实和证据的，不得加重处罚。确有新的违法事实的，请先“登记证据”并“认定违法事实”。{NewEvidence.Advice}";
+                    return $"{DescribeRound(round)}，没有新的事实和证据的，不得加重处罚。如确有新的违法事实，请先“登记证据”并“认定违法事实”。{NewEvidence.Advice}";
             return null;
         });
 

@@ -16,13 +16,13 @@ internal sealed class AnnouncePaper(CaseServices services) : PaperAction<Announc
     /// <param name="PublishedOn">Beijing day on which it appears; today or soon.</param>
     internal sealed record Request(
         long Version,
-        [FormField("公告送达的原因和经过", MaxLength = 1000, Hint = "当事人下落不明，或用其他方式无法送达的，才可以公告。")] string Reason,
+        [FormField("公告送达的原因和经过", MaxLength = 1000, Hint = "仅在当事人下落不明，或用其他方式无法送达时，才可以公告。")] string Reason,
         [FormField("公告载体", MaxLength = 100, Hint = "报纸、网站或公告栏的名称。")] string Medium,
         [FormField("刊登日期", DaysAhead = FarthestDays, Code = "announce-day", From = ClockFact.Today)] DateOnly PublishedOn
     ) : IRequest, IHasReason
     {
         /// <summary>Beijing day of the last attempt to serve the party in another way.</summary>
-        [FormField("最近一次送达未果的日期", Optional = true, NotFuture = true, Hint = "本案上一份文书已经公告送达的，可以不填。")]
+        [FormField("最近一次送达未果的日期", Optional = true, NotFuture = true, Hint = "如本案上一份文书已经公告送达，可以不填。")]
         public DateOnly? TriedOn { get; init; }
 
         [FormField("无法送达的证明", Optional = true, Hint = "退回的邮件、上门送达的记录或基层组织的证明。")]

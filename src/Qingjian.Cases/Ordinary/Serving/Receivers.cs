@@ -12,7 +12,7 @@ namespace Qingjian.Cases.Ordinary.Serving;
 internal sealed record StandIn(string? Name, string? Relation, DateOnly On, bool HasProof = true)
 {
     public const string RelationLabel = "与当事人的关系",
-        RelationHint = "当事人、法定代表人和现场负责人不必填写；受委托的，填写授权的凭据";
+        RelationHint = "当事人、法定代表人和现场负责人不必填写；如系受委托签收，请填写授权的凭据";
 }
 
 /// <summary>Who may take a paper for the party, and who may witness that it was left (处罚法 art 61, which refers to the 民事诉讼法).</summary>
@@ -98,7 +98,7 @@ internal static partial class Receivers
         )
             return work.Case.Defence?.Agents.Any(each => IsNamed(each.Name)) == true || (AuthorityPattern.IsMatch(relation) && person.HasProof)
                 ? null
-                : "案卷中没有该代理人或代收人的记载。请在关系中写明授权的凭据，例如“委托代理人，授权委托书”，并随送达凭证上传。";
+                : "案卷中没有该代理人或代收人的记载。请在关系中填写授权的凭据，例如“委托代理人，授权委托书”，并随送达凭证上传。";
         if (IsStranger(words))
             return $"此人不能代当事人签收。{ListLawfulKinds(isPerson, hasStaff)}";
         if (relation is "本人" or "法定代表人" or "经营者")
@@ -120,6 +120,6 @@ internal static partial class Receivers
     private static string ListLawfulKinds(bool isPerson, bool hasStaff)
     {
         string?[] kinds = [isPerson ? "本人、同住成年家属、监护人" : "法定代表人、主要负责人", hasStaff ? "负责收件的人" : null, "委托代理人或者指定的代收人"];
-        return $"可以签收的是{string.Join('、', kinds.OfType<string>())}。如属于其中一种，请在关系中写明；如不属于，请改由上述人员签收。";
+        return $"可以签收的是{string.Join('、', kinds.OfType<string>())}。如属于其中一种，请在关系中注明；如不属于，请改由上述人员签收。";
     }
 }

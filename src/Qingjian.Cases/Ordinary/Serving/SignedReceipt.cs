@@ -35,7 +35,7 @@ internal sealed record SignedReceipt(
         if (At.Year is < 2000 or > 2200 || Officers.Count != 2 || !AreFilled(100, [Receiver, .. Officers]) || !AreFilled(500, Place, Relation))
             return Refusal.Of("receipt-incomplete", "送达回证须有时间、地点、收件人及其身份和两名送达人。请打印回证，在电脑上登记。");
         if (RefusalReason is not null && (!AreFilled(500, RefusalReason) || (Witness is null ? Photos < 1 : !AreFilled(500, Witness))))
-            return Refusal.Of("left-unproved", "留置送达须写明拒收理由，并有见证人签名或送达过程的照片。请重新送达。");
+            return Refusal.Of("left-unproved", "留置送达须填写拒收理由，并有见证人签名或送达过程的照片。请重新送达。");
         using var content = new MemoryStream(Sheet);
         return await files.Save(
             content,

@@ -23,7 +23,7 @@ internal static partial class WaysOfService
             "留置送达写明拒收理由",
             WaysArticle,
             it => it.Ask.Method == ServiceMethod.Left && string.IsNullOrWhiteSpace(it.Ask.RefusalReason),
-            "留置送达须写明拒收理由。"
+            "留置送达须填写拒收理由。"
         )
         {
             Field = "refusalReason",
@@ -38,7 +38,7 @@ internal static partial class WaysOfService
         {
             Field = "witness",
         },
-        new("no-carrier", "邮寄送达写明邮件号码", WaysArticle, it => it.Ask.Method == ServiceMethod.Post && LacksCarrier(it.Ask), "邮寄送达须写明邮件号码。")
+        new("no-carrier", "邮寄送达写明邮件号码", WaysArticle, it => it.Ask.Method == ServiceMethod.Post && LacksCarrier(it.Ask), "邮寄送达须填写邮件号码。")
         {
             Field = "through",
         },
@@ -57,7 +57,7 @@ internal static partial class WaysOfService
             "委托送达写明受委托的机关",
             WaysArticle,
             it => it.Ask.Method == ServiceMethod.Entrusted && LacksCarrier(it.Ask),
-            "委托送达须写明受委托的机关。"
+            "委托送达须填写受委托的机关。"
         )
         {
             Field = "through",
@@ -67,7 +67,7 @@ internal static partial class WaysOfService
             "转交送达写明转交的机关或单位",
             WaysArticle,
             it => it.Ask.Method == ServiceMethod.Forwarded && LacksCarrier(it.Ask),
-            "转交送达须写明代为转交的机关或单位。"
+            "转交送达须填写代为转交的机关或单位。"
         )
         {
             Field = "through",
@@ -140,7 +140,7 @@ internal static partial class WaysOfService
                 it.Paper.IsServedDirectlyFirst()
                 && it.Ask.Method is not (ServiceMethod.Direct or ServiceMethod.PublicNotice)
                 && string.IsNullOrWhiteSpace(it.Ask.RefusalReason),
-            "该文书应当直接送达，当事人拒收或无法直接送达的，才能改用其他方式。请在“拒收理由”中写明直接送达的时间和未能送达的原因。"
+            "该文书应当直接送达，仅在当事人拒收或无法直接送达时，才能改用其他方式。请在“拒收理由”中填写直接送达的时间和未能送达的原因。"
         )
         {
             Field = "refusalReason",

@@ -11,7 +11,7 @@ internal sealed class CorrectSiteOrder(MattersDb db, Rulebook book)
         var (order, work) = (correction.Entity, correction.Work);
         var paper = await db.Set<Paper>().SingleAsync(each => each.Id == order.PaperId, work.Cancellation);
         if (correction.Changed(nameof(SiteOrder.ServedOn)) && (order.ServedOn < paper.PrintedOn || order.ServedOn > (order.ReinspectedOn ?? work.Today)))
-            return Refusal.Of("received-day", "送达日期不能早于决定书的日期，也不能晚于复查日期和今天。决定书的日期有误的，请撤销后重新作出。");
+            return Refusal.Of("received-day", "送达日期不能早于决定书的日期，也不能晚于复查日期和今天。如决定书的日期有误，请撤销后重新作出。");
         var service = paper.Service = paper.Service! with { ReceivedOn = order.ServedOn, Receiver = order.Receiver, ReceiverRelation = order.Relation };
         order.SetDue(book);
         correction.NoteConsequence("复查期限", $"至{BeijingTime.InChinese(BeijingTime.DayOf(order.DueAt))}");

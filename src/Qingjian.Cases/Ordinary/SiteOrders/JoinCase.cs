@@ -21,7 +21,7 @@ internal sealed class JoinCase(MattersDb db) : EntityAction<SiteOrder, JoinCase.
         if (!work.Caller.May(Permission.DispatchTasks) && !caseFile.IsHandledBy(work.Caller.PersonId))
             return Refusal.OfCaller("not-handler", "由案件的承办人或执法机构负责人并入。");
         if (!caseFile.HasRoomFor(entity))
-            return Refusal.Of("order-open", "案件中另有一份同期的责令改正决定。如已经复查，请先在案件中登记；两份同时有效的，本份在此处单独复查。");
+            return Refusal.Of("order-open", "案件中另有一份同期的责令改正决定。如已经复查，请先在案件中登记；如两份同时有效，本份在此处单独复查。");
         entity.CaseId = caseFile.Id;
         work.AddHistory($"并入案件 {caseFile.Number}").LinkTo($"/cases/{caseFile.Id}");
         return await work.RunAction<Case, TakeSiteOrder, SiteOrder>(caseFile, entity);

@@ -173,7 +173,7 @@ internal sealed class ReceiveSiteOrder(
         if (await db.ResolveRegisteredNumber(request.Number, reserved?.PaperId, ct) is var registered && registered != request.Number)
             doubts.Add($"文号与另一份文书相同，本件登记为{registered}。如需更换文号，请撤销决定后重新作出。");
         if (await db.Set<SiteOrder>().AnyAsync(each => each.NotebookId == visit.Id && each.State != SiteOrderState.Revoked, ct))
-            doubts.Add("同一次检查已有一份责令改正决定；属于重作的，请撤销前一份。");
+            doubts.Add("同一次检查已有一份责令改正决定；如需重作，请撤销前一份。");
         return doubts.Count == 0 ? null : string.Concat(doubts);
 
         // With several acts, the sentence names each act by its number, so the leading 上述 is not compared.

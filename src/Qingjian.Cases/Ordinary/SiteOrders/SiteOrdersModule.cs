@@ -73,7 +73,7 @@ internal static class SiteOrdersModule
                     .NeedsApprovalWhen(_ => true, "送达决定当事人的期限")
                     .AfterChange(correction => correction.Get<CorrectSiteOrder>().Correct(correction))
                     .CorrectedBy("reopen")
-                    .NotCorrected("决定书已经交给当事人，不能改写。当事人、条款或期限有误的，请撤销后重新作出。")
+                    .NotCorrected("决定书已经交给当事人，不能改写。如当事人、条款或期限有误，请撤销后重新作出。")
                     .WithdrawnBy("revoke")
             )
             .AddScoped<OrderWording>()

@@ -8,7 +8,7 @@ internal sealed class AnswerObjection : EntityAction<FileReview, AnswerObjection
     /// <param name="Answer">Why, or why not.</param>
     internal sealed record Request(
         long Version,
-        [FormField("异议成立", Hint = "成立的，原评分作废，案卷重新评查；不成立的，原评分确定")] bool Upheld,
+        [FormField("异议成立", Hint = "如异议成立，原评分作废，案卷重新评查；如不成立，原评分确定")] bool Upheld,
         [FormField("答复", MaxLength = 2000)] string Answer
     ) : IRequest;
 

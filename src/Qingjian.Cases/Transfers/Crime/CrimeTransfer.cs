@@ -162,7 +162,7 @@ internal sealed class CrimeTransfer : Transfer, IStateful<CrimeState>
         : IsPending() && FineAllowed is null && penalty is not { Fine: null }
             ? Refusal.Of(
                 "crime-pending",
-                $"本案正在移送涉嫌犯罪，原则上应在刑事结果作出后再决定是否处罚，不得以罚代刑（{TransferLaw.LinkageMeasures}第十六条）。如确需先行决定，请负责人在该移送中写明理由批准（处理规则U9）。"
+                $"本案正在移送涉嫌犯罪，原则上应在刑事结果作出后再决定是否处罚，不得以罚代刑（{TransferLaw.LinkageMeasures}第十六条）。如确需先行决定，请负责人在该移送中填写理由并批准（处理规则U9）。"
             )
         : null;
 

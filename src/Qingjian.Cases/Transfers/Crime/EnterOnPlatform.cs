@@ -8,7 +8,7 @@ internal sealed class EnterOnPlatform(CaseServices services) : ByHandler<CrimeTr
 {
     internal sealed record Request(
         long Version,
-        [FormField("平台编号或通报方式", Hint = "尚未建成平台的，写明何时以何种方式通报")] string Entry,
+        [FormField("平台编号或通报方式", Hint = "如尚未建成平台，请填写通报的时间和方式")] string Entry,
         [FormField("录入或通报的日期", Optional = true, NotFuture = true, Hint = EventDay.Hint)] DateOnly? On = null
     ) : IRequest;
 

@@ -10,7 +10,7 @@ internal sealed class HandOverGoods(CaseServices services, FileStore files) : By
 {
     internal sealed record Request(
         long Version,
-        [FormField("移交的物品和材料", MaxLength = 2000, Hint = "名称、数量、存放地；没有涉案物品的写明。本案查封、扣押的财物一并移送")] string Goods,
+        [FormField("移交的物品和材料", MaxLength = 2000, Hint = "请填写名称、数量、存放地；如无涉案物品，请注明。本案查封、扣押的财物一并移送")] string Goods,
         [FormField("公安机关接收人", MaxLength = 60)] string Receiver,
         [FormField("交接手续（衔接办法第十条）")] IReadOnlyList<string> FileIds,
         [FormField("移交日期", Optional = true, NotFuture = true, Hint = EventDay.Hint)] DateOnly? On = null

@@ -20,7 +20,7 @@ internal sealed class TakeLonger(CaseServices services, FileStore files, Ruleboo
     internal sealed record Request(
         long Version,
         [FormField("情形")] LongerReview Ground,
-        [FormField("理由", MaxLength = 2000, Hint = "重大疑难复杂的，写明批准人")] string Text,
+        [FormField("理由", MaxLength = 2000, Hint = "如案件重大、疑难、复杂，请填写批准人")] string Text,
         [FormField("文号", Optional = true, MaxLength = 60)] string? Number,
         [FormField("作出日期", Optional = true, Hint = ReplyHints.On)] DateOnly? On,
         [FormField("生态环境部门收到日期", Optional = true, Hint = ReplyHints.ToldOn)] DateOnly? ToldOn,

@@ -9,7 +9,7 @@ internal sealed class SueForDamage(CaseServices services, FileStore files) : Dam
     protected override Rule<ProcedureWork<DamageClaim>>[] FurtherRules =>
         [
             new("no-talks", "已经磋商", DamageStateMachine.Code, it => !it.Procedure.HasStep(DamageStep.Talks), "须先与责任者磋商，未能达成一致的才起诉。"),
-            new("enforceable", "尚无司法确认或生效裁判", "", it => it.Procedure.IsEnforceable(), "已有司法确认或生效裁判，不履行的请申请人民法院强制执行。")
+            new("enforceable", "尚无司法确认或生效裁判", "", it => it.Procedure.IsEnforceable(), "已有司法确认或生效裁判；如不履行，请申请人民法院强制执行。")
             {
                 Hides = true,
             },

@@ -10,7 +10,7 @@ internal sealed class AnswerDemand(CaseServices services) : ByHandler<TransferDe
 {
     internal sealed record Request(
         long Version,
-        [FormField("其他需要说明的情况", Optional = true, MaxLength = 2000, Hint = "移送的日期、机关和文号会自动写入；逾期移送的写明原因")]
+        [FormField("其他需要说明的情况", Optional = true, MaxLength = 2000, Hint = "移送的日期、机关和文号会自动写入；如逾期移送，请填写原因")]
             string? Remark = null
     ) : IRequest;
 

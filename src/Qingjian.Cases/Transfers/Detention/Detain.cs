@@ -12,8 +12,8 @@ internal sealed class Detain(CaseServices services, FileStore files) : ReplyActi
     /// <param name="Text">Needed where no person is named.</param>
     internal sealed record Request(
         long Version,
-        [FormField("被拘留人", Optional = true, Hint = "多人日数不同的，逐人写明姓名和日数")] string? Detainees,
-        [FormField<DetentionTransfer>(Optional = true, Hint = "多人日数不同的，填写最长的日数")] int? Days,
+        [FormField("被拘留人", Optional = true, Hint = "如多人日数不同，请逐人填写姓名和日数")] string? Detainees,
+        [FormField<DetentionTransfer>(Optional = true, Hint = "如多人日数不同，请填写最长的日数")] int? Days,
         [FormField("说明", Optional = true, MaxLength = 2000)] string? Text,
         [FormField("文号", Optional = true, MaxLength = 60)] string? Number,
         [FormField("作出日期", Optional = true, Hint = ReplyHints.On)] DateOnly? On,

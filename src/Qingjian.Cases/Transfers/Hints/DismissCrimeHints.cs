@@ -25,7 +25,7 @@ internal sealed class DismissCrimeHints(CaseServices services, HintsOfCase hints
 {
     internal sealed record Request(long Version, [FormField("理由", MaxLength = 2000)] string Reason) : IRequest, IHasReason
     {
-        [FormField("已达到入罪标准而不涉嫌犯罪的原因", Optional = true, Hint = "提示为“达到”时必选；均不属于的，应当移送")]
+        [FormField("已达到入罪标准而不涉嫌犯罪的原因", Optional = true, Hint = "提示为“达到”时必选；如均不属于，应当移送")]
         public NoCrimeGround? Ground { get; init; }
 
         [FormField("证明该原因的材料", Optional = true)]
@@ -61,7 +61,7 @@ internal sealed class DismissCrimeHints(CaseServices services, HintsOfCase hints
                     ? Refusal.OfField(
                         "crime-reached",
                         it.Request.Ground is null ? "ground" : "fileIds",
-                        $"案卷记载已达到入罪标准：{reached}。不移送的，须选择原因并上传证明材料；如没有这些原因，请“提请移送涉嫌犯罪”（行政处罚法第二十七条）。"
+                        $"案卷记载已达到入罪标准：{reached}。如不移送，须选择原因并上传证明材料；如没有这些原因，请“提请移送涉嫌犯罪”（行政处罚法第二十七条）。"
                     )
                     : null
             ),

@@ -46,5 +46,5 @@ internal sealed class DeliverReferral(CaseServices services, Materials materials
 
     private static string DescribeHandover(Referral procedure) =>
         $"依据{TransferLaw.PenaltyMeasures}{(procedure.ToBureau ? "第十六条" : "第十七条")}的规定，现移送你单位处理，请签收后将回执退回我局。"
-        + (procedure.ToBureau ? "对管辖权有异议的，请报共同的上一级生态环境主管部门指定管辖，不得再自行移送。" : "");
+        + (procedure.ToBureau ? "如对管辖权有异议，请报共同的上一级生态环境主管部门指定管辖，不得再自行移送。" : "");
 }

@@ -52,7 +52,7 @@ internal sealed class ProposeReferral(CaseServices services, CaseLaw law) : Case
                         clue => clue.Id == it.Case.ClueId && clue.SourceCode == "dept_transfer" && clue.SourceSubcode != "third_party",
                         it.Work.Cancellation
                     ),
-                "本案是其他机关移送来的，不得再自行移送；对管辖有异议的，报请共同的上一级指定管辖。"
+                "本案是其他机关移送来的，不得再自行移送；如对管辖有异议，请报共同的上一级指定管辖。"
             )
             {
                 Field = "designation",

@@ -73,7 +73,7 @@ internal sealed partial class BackupLibrary : IDisposable
             Durable.Replace(Path.Combine(folder, HeadFileName), Encoding.ASCII.GetBytes(BuildHead(envelope)));
         }
         if (ReadHead(folder) != BuildHead(envelope))
-            throw new DataFolderException($"{folder} 里的备份与现在的密钥不符。换了密钥或者刚开始加密的，请把这个目录改名留存，备份会从头开始。");
+            throw new DataFolderException($"{folder} 里的备份与现在的密钥不符。如已更换密钥或刚开始加密，请把这个目录改名留存，备份会从头开始。");
         var lockFile = Disk.TryLockFile(Path.Combine(folder, "lock"))
             ?? throw new DataFolderException($"另一个程序正在写 {folder}。请让每个系统使用自己的备份目录。");
         return new(folder, envelope, lockFile);

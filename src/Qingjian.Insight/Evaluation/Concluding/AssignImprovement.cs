@@ -10,7 +10,7 @@ internal sealed class AssignImprovement(InsightDb db, IPersonnel personnel, IPos
         long Version,
         [FormField("薄弱环节", MaxLength = 100, Example = "例如：立案审查超期较多")] string Title,
         [FormField("改进要求", MaxLength = 2000)] string Demand,
-        [FormField("衡量的指标", Hint = "责任人在区县的，按该区县的数据衡量")] string Gauge,
+        [FormField("衡量的指标", Hint = "如责任人在区县，按该区县的数据衡量")] string Gauge,
         [FormField("责任人")] string OwnerId,
         [FormField("完成期限")] DateOnly DueOn,
         [FormField("目标值", Optional = true)] decimal? Target = null

@@ -24,7 +24,7 @@ internal sealed class Attendees(MattersDb db, IOfficers officers, IPostHolders h
             return Refusal.OfField("session-people", "people", $"请从名单中选择参加人员，最多{MaxAttendees}人。");
         session.Others = UserInput.Text(others) is { Length: > 0 } typed ? typed : null;
         if (found.Count == 0 && session.Others is null)
-            return Refusal.OfField("session-people", "people", "会商至少有两方，请选择参加人员，或填写其他单位的人员。");
+            return Refusal.OfField("session-people", "people", "会商须至少两方参加，请选择参加人员，或填写其他单位的人员。");
         session.Attendees = found.ConvertAll(each => new Attendee(each.PersonId, each.Name, each.Unit));
         session.UpdateGuests();
         return null;

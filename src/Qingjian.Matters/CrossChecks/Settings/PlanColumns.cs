@@ -86,7 +86,7 @@ internal sealed class PlanColumns
             column.Step == 0 || column.Step == Alone ? name
             : column.Step == Matching ? $"对方.{name}"
             : side.Carried is not null ? FindOrAdd(side.Carried, $"对方.{name}")
-            : throw new FormatException($"“{side.Table}”的“{field.Label}”不能在此处逐行使用，请改选其合计等汇总值，或改用“逐行对照”。");
+            : throw new FormatException($"“{side.Table}”可能有多条对应记录，不能在此处直接使用“{field.Label}”。请改选合计等汇总值，或改用“逐行对照”。");
         return new(formula, field.Kind, label)
         {
             Unit = field.Unit,

@@ -39,7 +39,7 @@ internal sealed record XlsForm(FormDefinition Form, IReadOnlyList<string> Remark
         if (questions.Count == 0)
             return Refusal.Of("xlsform-empty", "表格中没有可导入的问题。请核对type列的题型，或直接在页面上新建清单。");
         if (!sheet.Has("violation_codes") && !sheet.Has("finding") && questions.Any(each => each.AnswerType == AnswerType.YesNoNa))
-            remarks.Insert(0, "是否题答为“否”算发现问题，现场须写明所见。如题意不同，请修改该题的“何时算发现问题”。");
+            remarks.Insert(0, "是否题答为“否”算发现问题，现场须填写所见情况。如题意不同，请修改该题的“何时算发现问题”。");
         var form = BuildForm(settings is null ? [] : new XlsSheet(settings, XlsWords.Settings, remarks).Rows, questions, codes);
         remarks = [.. remarks.Distinct()];
         return new XlsForm(

@@ -7,8 +7,8 @@ internal sealed class DescribeStatute(Statutes statutes, IInstallationArea area)
         long Version,
         [FormField("全称", MaxLength = 100)] string Title,
         [FormField("施行日期", Hint = "该文本开始施行的日期。修改过的法规，填最后一次修改的施行日期")] DateOnly FirstDay,
-        [FormField("是全文", Hint = "全文会替换同一天施行的原有文本；不是全文的，只增加或替换其中的条文")] bool Whole,
-        [FormField("最后有效日", Optional = true, Hint = "已经废止的，填废止日的前一天；仍然有效的无需填写")] DateOnly? LastDay = null,
+        [FormField("是全文", Hint = "全文会替换同一天施行的原有文本；如不是全文，则只增加或替换其中的条文")] bool Whole,
+        [FormField("最后有效日", Optional = true, Hint = "如已经废止，请填写废止日的前一天；如仍然有效，无需填写")] DateOnly? LastDay = null,
         [FormField("案由库中的简称", Optional = true, MaxLength = 100, Hint = "不填则按全称确定")] string? Name = null,
         [FormField("制定机关", Optional = true, MaxLength = 100)] string? Issuer = null,
         [FormField("题注或文号", Optional = true, MaxLength = StatuteHead.LongestNote)] string? Document = null

@@ -130,7 +130,7 @@ internal static class ShowStatuteTexts
             yield return $"有{missing.Causes}个案由引用的是该法规在其他日期的文本，启用后仍无法核对。请核对施行日期和最后有效日。";
         if (text.FirstDay is { } day && versions.FindLast(each => each.InForceFrom < day) is { } old && old.HoldsOn(day))
             yield return $"启用后，{BeijingTime.InChinese(old.InForceFrom)}起施行的版本只用于{BeijingTime.InChinese(day)}以前的行为。"
-                + (text.Whole ? "" : $"此后只有这{text.ArticleCount}条可以引用原文；只是补录或改正条文的，请将施行日期改成与原版本相同。");
+                + (text.Whole ? "" : $"此后只有这{text.ArticleCount}条可以引用原文；如只是补录或改正条文，请将施行日期改成与原版本相同。");
     }
 
     private static string NormaliseLine(string line) => StatuteNames.ToHalfWidth(line).Replace(" ", "", StringComparison.Ordinal);

@@ -15,7 +15,7 @@ internal sealed class OriginalFiles(MattersDb db, FileStore files, AuditTrail au
         if (await files.FindNamed([fileId], ct) is not [var file])
             return Refusal.NotFound;
         if (!await db.Steps.AnyAsync(step => step.ObjectId == id && step.Kind == revealKind && step.PersonId == me && step.At >= since, ct))
-            return Refusal.Of("informant-unasked", "原件带有拍摄位置。请先点击“查看举报人”写明用途，再下载。");
+            return Refusal.Of("informant-unasked", "原件带有拍摄位置。请先点击“查看举报人”填写用途，再下载。");
         await auditTrail.Record(new AuditRecord($"{type}.original", type, id, $"{number} 下载{file.Name}的原件"), ct);
         return TypedResults.File(files.Open(file), FileKinds.Unknown, file.Name);
     }

@@ -17,7 +17,7 @@ internal sealed class RedirectClue(MattersDb db, IUnits units, TransferClue tran
             new("transfer-ended", "对方还没有反馈办理结果", "", it => it.Clue.TransferOutcome is not null, "对方已经反馈办理结果，不能再改送。"),
             new("transfer-begun", "对方还没有开始办理", "", async it =>
                 await QueryCopies(it.Clue).AnyAsync(each => each.State != ClueState.Registered && each.State != ClueState.Dismissed, it.Work.Cancellation)
-                    ? $"{it.Clue.TransferredTo}已经开始办理，不能改送；对管辖有争议的，请报请指定管辖。"
+                    ? $"{it.Clue.TransferredTo}已经开始办理，不能改送；如对管辖有争议，请报请指定管辖。"
                     : null
             ),
         ];

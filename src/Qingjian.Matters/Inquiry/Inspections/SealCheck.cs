@@ -36,12 +36,12 @@ internal static class SealCheck
         RequireText(c.Production, "content.production", "请填写建设和生产情况。");
         RequireText(c.Permits, "content.permits", "请填写环保手续情况。");
         RequireText(c.Treatment, "content.treatment", "请填写产污和治污设施运行情况。");
-        RequireText(c.Violation, "content.violation", "请填写违法情况；未发现的，写明“未发现违法行为”。");
-        RequireText(c.Sampling, "content.sampling", "请填写采样及拍摄情况；未采样的，写明“未采样”。");
+        RequireText(c.Violation, "content.violation", "请填写违法情况；如未发现，请填写“未发现违法行为”。");
+        RequireText(c.Sampling, "content.sampling", "请填写采样及拍摄情况；如未采样，请填写“未采样”。");
         if (c is { Found: null, AwaitsResults: not true })
             AddFault("content.found", "请选择是否发现违法行为。");
         if (c is { AwaitsResults: true } and ({ Found: not null } or { Samples: null or [], Measurements: [] }))
-            AddFault("content.found", "登记了样品或现场测量、现场又未发现违法行为的，才能选“待监测结果”。请重新选择。");
+            AddFault("content.found", "仅在已登记样品或现场测量，且现场未发现违法行为时，才能选“待监测结果”。请重新选择。");
         if (c.Found == true)
             RequireText(c.Measures, "content.measures", "发现违法行为，请填写现场采取的措施或处理建议。");
         if (c.Samples?.Any(sample => new[] { sample.Bottle, sample.Seal, sample.Point, sample.Factors }.Any(string.IsNullOrWhiteSpace)) == true)

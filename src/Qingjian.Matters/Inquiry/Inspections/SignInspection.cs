@@ -62,7 +62,7 @@ internal sealed class SignInspection(MattersDb db, FileStore files) : EntityActi
             if (string.IsNullOrWhiteSpace(request.Reason))
                 return Refusal.OfField("refusal-reason", "reason", "请填写当事人拒绝签名的情况。");
             if (string.IsNullOrWhiteSpace(request.Witness))
-                return Refusal.OfField("refusal-witness", "witness", "请填写见证人；没有见证人的，写明录像情况。");
+                return Refusal.OfField("refusal-witness", "witness", "请填写见证人；如没有见证人，请填写录像情况。");
             return new Signature(
                 request.Role,
                 PersonId: null,

@@ -8,7 +8,7 @@ internal static class AddMaterial
         [FormField("种类")] OutreachMaterialKind Kind,
         [FormField("内容简介", Optional = true, MaxLength = 500)] string? Summary = null,
         [FormField("文件", Optional = true)] IReadOnlyList<string>? FileIds = null,
-        [FormField("印制份数", Optional = true, Max = 1_000_000, Hint = "只有电子版的无需填写")] int? Copies = null
+        [FormField("印制份数", Optional = true, Max = 1_000_000, Hint = "如只有电子版，无需填写")] int? Copies = null
     );
 
     internal sealed record Added(string Id);

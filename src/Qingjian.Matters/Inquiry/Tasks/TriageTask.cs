@@ -6,7 +6,7 @@ internal sealed class TriageTask(TaskRules rules) : EntityAction<FieldTask, Tria
     internal sealed record Request(
         long Version,
         [FormField<FieldTask>("优先级", Hint = "紧急、特急缩短每一环节的时限。")] TaskPriority Priority,
-        [FormField("战时", Optional = true, Hint = "优先级提高一级，时限再减半；已经进入战时的，解除后自动恢复。")] bool Alert,
+        [FormField("战时", Optional = true, Hint = "优先级提高一级，时限再减半；如已经进入战时，解除后自动恢复。")] bool Alert,
         [FormField("办结期限", Optional = true, Hint = "不填则只按各环节时限。")] DateOnly? DueOn,
         [FormField<FieldTask>(Optional = true, Example = "检查重点和需携带的设备")] string? Instruction
     ) : IRequest;

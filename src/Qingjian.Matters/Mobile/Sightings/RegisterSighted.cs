@@ -45,10 +45,10 @@ internal sealed class RegisterSighted(MattersDb db, ISources sources, LinkSighte
                 .Values.Concat(linkedSightings.Where(each => !names.ContainsKey(each.EnterpriseId!)).Select(each => each.Target))
                 .Any(known => UserInput.NameKey(known) == key)
         )
-            return Refusal.OfField("source-known", "name", $"“{name}”已经有档案，请用“关联已有档案”；如确为另一处，请在名称中写明位置。");
+            return Refusal.OfField("source-known", "name", $"“{name}”已经有档案，请用“关联已有档案”；如确为另一处，请在名称中注明位置。");
         if (code is not null && !request.AnotherPlant && await sources.AllPlantIds(code, work.Cancellation) is [var sisterPlantId, ..])
         {
-            var registeredText = names.TryGetValue(sisterPlantId, out var other) ? $"已登记为“{other}”。是同一处的请用“关联已有档案”" : "已由其他地区登记";
+            var registeredText = names.TryGetValue(sisterPlantId, out var other) ? $"已登记为“{other}”。如是同一处，请用“关联已有档案”" : "已由其他地区登记";
             return Refusal.OfField("source-known", "creditCode", $"该信用代码{registeredText}；如为该单位的另一厂区，请在下方注明。");
         }
 

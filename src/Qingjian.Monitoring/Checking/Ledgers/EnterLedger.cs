@@ -5,8 +5,8 @@ namespace Qingjian.Monitoring.Checking.Ledgers;
 /// <summary>填报 and 更正 of the ledger by the enterprise, on the page or by its own system. A correction keeps the earlier row.</summary>
 internal sealed class EnterLedger(MonitoringDb db, ISources sources, LiveSignals live)
 {
-    private const string EfficiencyHint = "没有脱硫设施的填0。",
-        DemandHint = "当日混合样的化验值；登记了进水口监测的，以监测数据为准。",
+    private const string EfficiencyHint = "如没有脱硫设施，请填0。",
+        DemandHint = "当日混合样的化验值；如登记了进水口监测，以监测数据为准。",
         NoteExample = "计量方式、煤种、化验单号";
 
     internal sealed record Request(

@@ -88,7 +88,7 @@ internal sealed class ImportResults(
                 Also = ["监测日期", "监测时间", "采样日期", "日期"],
             },
             new(TimeOfDay, "日期和时刻分成两列的表使用，一列对应采样时间，另一列对应此处。", Width: 10) { Also = ["时刻", "采样日期", "监测日期", "日期"] },
-            new(Factor, "监测项目的名称或HJ 212编码；因子表中没有的，须填写单位。", Required: true, Example: "化学需氧量", Width: 16)
+            new(Factor, "监测项目的名称或HJ 212编码；如因子表中没有该项目，须填写单位。", Required: true, Example: "化学需氧量", Width: 16)
             {
                 Also = ["因子", "污染物", "污染物名称", "监测因子", "项目", "项目名称", "检测项目", "检测因子", "分析项目", "监测项目名称"],
             },

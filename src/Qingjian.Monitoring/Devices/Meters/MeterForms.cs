@@ -12,7 +12,7 @@ internal sealed record MeterForm(
     [FormField("设备名称", MaxLength = 60, Code = "meter-name", Example = "例如：窑尾除尘风机")] string Name,
     [FormField("类别")] MeterKind Kind,
     [FormField("额定功率（千瓦）", Min = 0.001, Max = 100_000, Code = "meter-rated")] decimal RatedKw,
-    [FormField("互感器变比", Min = 0.001, Max = 10_000, Code = "meter-ratio", Hint = "数采仪上报的已是一次侧功率的填1")] decimal CtRatio,
+    [FormField("互感器变比", Min = 0.001, Max = 10_000, Code = "meter-ratio", Hint = "如数采仪上报的已是一次侧功率，请填1")] decimal CtRatio,
     [FormField("用电数采仪MN", Code = "meter-logger", Example = "已登记的24位设备唯一标识")] string Mn,
     [FormField("设施编码", Code = "meter-code", Hint = "HJ 212-2025 的 d 编码，每台设备一个", Example = "例如：d10001")] string Code,
     decimal? OffShare = null,

@@ -83,7 +83,7 @@ internal sealed partial class FollowSampling(
         {
             // Since 2025 the bottle comes afterwards, in an upload of its own.
             if (db.Now - task.AskedAt >= rule.AnswerWithin)
-                await Fail(task, sampler, "采样器执行成功，但未上报留样瓶号，请到现场核对；瓶号延迟上报的，将自动补登。", ct);
+                await Fail(task, sampler, "采样器执行成功，但未上报留样瓶号，请到现场核对；如瓶号延迟上报，将自动补登。", ct);
             else if (task.Outcome.Length == 0)
             {
                 task.Outcome = "采样器已执行，等待上报留样瓶号";

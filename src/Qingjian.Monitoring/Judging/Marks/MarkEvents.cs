@@ -52,7 +52,7 @@ internal static class MarkEvents
             return audit;
         var sentence = string.Create(
             CultureInfo.InvariantCulture,
-            $"{mark.Span}标记“{mark.Name}”，已持续{hours:0.#}小时，单次不应超过{max:0.#}小时。请尽快排除，恢复正常运行；不能恢复的请按规定停运。"
+            $"{mark.Span}标记“{mark.Name}”，已持续{hours:0.#}小时，单次不应超过{max:0.#}小时。请尽快排除，恢复正常运行；如不能恢复，请按规定停运。"
         );
         var lasting = BuildEvent($"mark-{mark.Id}-long", "fault_duration", mark, now, trust, hours > max ? "yellow" : "blue", sentence);
         return audit.Publish(lasting with { Value = hours, Limit = max.ToString("0.#", CultureInfo.InvariantCulture), Unit = "小时" });

@@ -152,7 +152,7 @@ internal sealed class WatchLinks(
                     last!.Value,
                     now,
                     $"数采仪{station.Mn}自{BeijingTime.ClockOf(last.Value):yyyy年M月d日HH:mm}起未上传数据，请检查供电、通讯和数采仪；"
-                        + $"{rule.SilenceOrderAfter.TotalMinutes:0}分钟仍未恢复的将下发督办。",
+                        + $"如{rule.SilenceOrderAfter.TotalMinutes:0}分钟仍未恢复，将下发督办单。",
                     "blue",
                     rule.Rule.Trust.Word()
                 ),

@@ -52,7 +52,7 @@ public static class PostgresFitness
         if (Show("server_encoding") is not "UTF8" and var encoding)
             throw new UnfitStoreException(
                 $"数据库 {connection.Database} 的编码是 {encoding}，需要 UTF8，否则有的汉字无法保存。"
-                    + "请另建一个库（CREATE DATABASE 库名 OWNER 用户名 TEMPLATE template0 ENCODING 'UTF8';）；已有数据的，用 pg_dump 和 pg_restore 转入。"
+                    + "请另建一个库（CREATE DATABASE 库名 OWNER 用户名 TEMPLATE template0 ENCODING 'UTF8';）；如已有数据，请用 pg_dump 和 pg_restore 转入。"
             );
         if (!IsOn("data_checksums"))
             throw new UnfitStoreException(

@@ -19,9 +19,9 @@ internal static class MediaSettings
         long Version,
         [FormField("启用视频服务", Optional = true)] bool Enabled,
         [FormField("视频端口", Hint = "画面和声音通过该端口传输，不经过网页的代理服务器。UDP 和 TCP 均须开放。")] int Port,
-        [FormField("外网地址", Optional = true, Hint = "手机从外网连入的，填写防火墙对外的 IP 地址，并将同一个端口映射到服务器。仅在内网使用时无需填写。")]
+        [FormField("外网地址", Optional = true, Hint = "如手机通过外网接入，请填写防火墙的外网 IP 地址，并将同一个端口映射到服务器。仅在内网使用时无需填写。")]
             string Hosts,
-        [FormField("运行视频服务的服务器", Optional = true, Hint = "集群有多台服务器的，填写其中一台的内网 IP 地址。")] string? Machine = null
+        [FormField("运行视频服务的服务器", Optional = true, Hint = "如集群有多台服务器，请填写其中一台的内网 IP 地址。")] string? Machine = null
     );
 
     public static void Map(RouteGroupBuilder settings)

@@ -34,7 +34,7 @@ internal static class PublicUploadSettings
         long Version,
         [FormField("每天总额度（MB）", Max = MaxMegabytes, Code = "public-uploads", Hint = "填 0 表示不接收文件。")] int DailyMegabytes,
         [FormField("每个网络地址每天（MB）", Min = 1, Max = MaxMegabytes, Code = "public-uploads")] int AddressMegabytes,
-        [FormField("不予受理后保留（天）", Min = 1, Max = 3650, Code = "public-uploads", Hint = "期限内撤销不予受理的，文件继续保留。")] int DeclinedDays
+        [FormField("不予受理后保留（天）", Min = 1, Max = 3650, Code = "public-uploads", Hint = "如在期限内撤销不予受理，文件继续保留。")] int DeclinedDays
     );
 
     public static void AddPublicUploads(this IServiceCollection services)

@@ -104,7 +104,7 @@ internal sealed partial record CoordinateSystem(string Words, bool DatumIsKnown,
         );
 
     private static ShapeException OtherProjection() =>
-        new(Refusal.Of("shape-projection", "文件用的投影不是高斯-克吕格或Web墨卡托，本系统不能换算。请导出为CGCS2000经纬度后再选择。"));
+        new(Refusal.Of("shape-projection", "该文件的投影不是高斯-克吕格或Web墨卡托，本系统不能换算。请导出为CGCS2000经纬度坐标后重新上传。"));
 
     public static ShapeException OtherDatum(string name) =>
         new(Refusal.Of("shape-datum", $"文件用的是{name}，直接使用会偏差几十米到上百米，换算又需要当地的转换参数。{Advice}"));

@@ -65,7 +65,7 @@ internal static class TemplateParameters
                 $"模板参数中只能用{MessageText.KnownPlaceholders}，无法识别{string.Join("、", unknown)}。"
             );
         return named && Read(ToLines(parameters)).Any(each => each.Name.Length == 0)
-            ? Refusal.OfField("channel-parameters", "settings.parameters", "每个模板参数都要写明变量名，例如 kind={简称}，number={序号}。")
+            ? Refusal.OfField("channel-parameters", "settings.parameters", "每个模板参数都要填写变量名，例如 kind={简称}，number={序号}。")
             : null;
     }
 

@@ -59,7 +59,7 @@ internal sealed class BacklogHealth(PlatformDb db, MainDatabase database) : IHea
             .WorsenIf(
                 await due.AnyAsync(row => (row.NextAt ?? row.At) < since, ct),
                 Faulty,
-                "有事项排队已久。请查看服务器是否过忙；数量一直不减少的，重启程序。"
+                "有事项排队已久。请查看服务器是否过忙；如数量一直不减少，请重启程序。"
             );
     }
 

@@ -105,7 +105,7 @@ internal sealed partial class Standbys(MainDatabase database, Node node, Platfor
             .WorsenIf(
                 all.All(one => one.State == StandbyState.Asynchronous),
                 needed ? HealthLevel.Faulty : HealthLevel.Doubtful,
-                "没有同步备库，主库损坏会丢失已应答的报文。请按手册《三台服务器》建立备库；自行管理数据库的，将备库写入 PostgreSQL 的 synchronous_standby_names。"
+                "没有同步备库，主库损坏会丢失已应答的报文。请按手册《三台服务器》建立备库；如自行管理数据库，请将备库写入 PostgreSQL 的 synchronous_standby_names。"
             )
             .WorsenIf(noSynchronous && needed, HealthLevel.Faulty, "没有同步备库，数据库不能安全写入。请立即恢复备库所在的服务器。")
             .WorsenIf(all.Any(one => one.State == StandbyState.CatchingUp), HealthLevel.Doubtful, "有备库正在追赶，追上之前不能接替主库。")

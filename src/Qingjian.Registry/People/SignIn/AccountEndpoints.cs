@@ -319,7 +319,7 @@ internal static class AccountEndpoints
 
     private static Vocabulary.Refusal? CheckThirdPartyChosen(Post post) =>
         post is { Role: Role.ThirdParty, OrganisationId: null }
-            ? Vocabulary.Refusal.OfField("post-third-party", "organisation", "请选择已登记的第三方机构；尚未登记的，先在“第三方机构”中登记。")
+            ? Vocabulary.Refusal.OfField("post-third-party", "organisation", "请选择已登记的第三方机构；如尚未登记，请先在“第三方机构”中登记。")
             : null;
 
     // Links the post to a registered organisation that the request gives only by name, because a post without one cannot act for its office.

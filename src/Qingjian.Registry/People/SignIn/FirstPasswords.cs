@@ -67,7 +67,7 @@ internal static class ReissuePasswords
         if (!request.Forgotten && accounts.Find(account => !account.MustChange) is { } accountInUse)
             return Refusal.Of(
                 "password-chosen",
-                $"{accountInUse.DisplayName}已自行设置密码，不再重发。请刷新后重新选择；本人忘记密码的，打开其账号“重设密码”。"
+                $"{accountInUse.DisplayName}已自行设置密码，不再重发。请刷新后重新选择；如本人忘记密码，请打开其账号“重设密码”。"
             );
         using var turn = await HashingLine.Enter(ct);
         if (turn is null)

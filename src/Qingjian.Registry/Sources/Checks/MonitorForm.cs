@@ -57,7 +57,7 @@ internal static partial class MonitorCheck
         {
             // The PW field of HJ 212 is six characters; loggers with none and with 24 are in use.
             if (password is null)
-                faults.Add("password", "请填写访问密码（PW）；设备不带密码的，提交空密码。");
+                faults.Add("password", "请填写访问密码（PW）；如设备不带密码，请提交空密码。");
             else if (password.Length == 0)
                 notes.Add(new("password", "访问密码为空：只接受不带密码的报文，请与设备核对。"));
             else if (!HeaderText().IsMatch(password) || password.Length > 64)

@@ -9,7 +9,7 @@ internal static class IssueUniform
         [FormField("配发日期", NotFuture = true, Code = "uniform-day")] DateOnly IssuedOn,
         [FormField("品种", Optional = true, Hint = "不选则配发全部未配发和到期的品种。数量和使用年限按气候区计算。")] string? Garment = null,
         [FormField("号型", Optional = true, MaxLength = 30, Example = "例如：175/96")] string? Size = null,
-        [FormField("提前换发的理由", Optional = true, Hint = "使用年限未满而换发的填写。")] string? Reason = null
+        [FormField("提前换发的理由", Optional = true, Hint = "如使用年限未满而换发，请填写。")] string? Reason = null
     );
 
     [Signals("people")]
@@ -67,7 +67,7 @@ internal static class IssueUniform
         if (string.IsNullOrEmpty(request.Garment))
             return zoneGarments.FindAll(IsDue) is { Count: > 0 } due
                 ? due
-                : Refusal.OfField("uniform-none-due", "garment", "该日没有未配发或到期的品种。如提前换发，请选择品种并写明理由。");
+                : Refusal.OfField("uniform-none-due", "garment", "该日没有未配发或到期的品种。如提前换发，请选择品种并填写理由。");
         if (zoneGarments.Find(garment => garment.Code == request.Garment) is not { } chosen)
             return Refusal.OfField("uniform-garment", "garment", $"{request.Zone.InChinese()}不配发该品种，请核对气候区和品种。");
         if (earlierIssues[chosen.Code].Any(each => each.IssuedOn >= request.IssuedOn))

@@ -83,7 +83,7 @@ internal sealed class ImportQuestions(StaffDb db, Banks banks, LiveSignals live)
             var cells = new Cells(columns, row);
             course = cells.Optional(Subject) is { } named ? FindCourse(courses, named) : FindCourse(courses, row.Sheet) ?? course;
             if (course is null)
-                cells.AddFault(Subject, "请在“课程”一列写明本单位已开设课程的全名；以下各行属于同一门课程的，可以不再写。");
+                cells.AddFault(Subject, "请在“课程”一列填写本单位已开设课程的全名；如以下各行属于同一门课程，无需重复填写。");
             var (options, solution) = (ReadOptions(cells), ReadCell(cells, Solution));
             if (WrittenAnswers.ListMeanings(solution, options) is { Count: > 1 } meanings)
                 solution = ResolveAmbiguous(cells, solution, meanings, options);

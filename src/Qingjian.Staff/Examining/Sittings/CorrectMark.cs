@@ -7,7 +7,7 @@ internal sealed class CorrectMark(Grading grading, Markers markers) : EntityActi
         long Version,
         [FormField("题号")] int Question,
         [FormField("应得的分数", Hint = "以0.5分为单位。")] double Points,
-        [FormField("更正的理由", MaxLength = 300, Hint = "考生可见。由合格改为不合格的，证书随即作废，资格随即撤销。")] string Reason
+        [FormField("更正的理由", MaxLength = 300, Hint = "考生可见。如由合格改为不合格，证书随即作废，资格随即撤销。")] string Reason
     ) : IRequest, IHasReason;
 
     public override Task<Refusal?> Guard(Sitting entity, UnitOfWork work) => markers.Guard(entity, work);

@@ -10,7 +10,7 @@ internal sealed class GiveOpinion(GuideFiles guideFiles, IEnumerable<IAdvisable>
 {
     internal sealed record Request(
         long Version,
-        [FormField<ExpertInvitation>(Hint = "写明结论和依据。提交后不能修改。")] string Opinion,
+        [FormField<ExpertInvitation>(Hint = "请填写结论和依据。提交后不能修改。")] string Opinion,
         [FormField("附件", Optional = true, Hint = "外聘专家的意见须附本人签名的原件扫描件。")] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 

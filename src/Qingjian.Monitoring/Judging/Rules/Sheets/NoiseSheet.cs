@@ -28,7 +28,7 @@ internal sealed class NoiseSheet(StandardSheet standards) : IRuleSheet
         new(Night, "等效声级，照原文填写。", Required: true, Width: 18),
         new(Wind, "测量的气象条件，在第一行填写。", Required: true, Width: 22),
         new(Calibration, "在第一行填写。", Required: true, Width: 28),
-        new(FrequentPeak, "在第一行填写；标准不区分频发和偶发的，两列填同一个数。", Width: 36),
+        new(FrequentPeak, "在第一行填写；如标准不区分频发和偶发，两列请填写同一个数。", Width: 36),
         new(OccasionalPeak, "在第一行填写；标准没有规定的不填。", Width: 36),
     ];
 

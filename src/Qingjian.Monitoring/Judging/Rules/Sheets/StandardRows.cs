@@ -65,7 +65,7 @@ internal sealed class StandardRows : IRuleRows
         var typed = cells.ReadLine(Sheet.Category, 60);
         var (name, medium) = rowAbove = (typed.Length > 0 ? typed : rowAbove.Category, cells.Choice(Sheet.Medium, Cells.Media, rowAbove.Medium));
         if (name.Length == 0)
-            cells.AddFault(Sheet.Category, "请填写类别；原文不分类的，可以填“全部”。");
+            cells.AddFault(Sheet.Category, "请填写类别；如原文不分类，可以填“全部”。");
         if (medium == 0 && cells.Text(Sheet.Medium).Length == 0)
             cells.AddFault(Sheet.Medium, "请填写介质。");
         if (name.Length == 0 || medium == 0)

@@ -38,7 +38,13 @@ internal sealed class StandardSheet(LawInForce law, ISourceRules factors, Factor
             {
                 Also = ["污染物", "污染物项目", "污染物名称", "控制项目", "因子名称"],
             },
-            new(Period, "排放速率、厂界限值、臭气浓度等不能用自动监测数据判定的，选“只供查阅”。", Required: true, Choices: Cells.Words(Periods), Width: 10)
+            new(
+                Period,
+                "排放速率、厂界限值、臭气浓度等不能用自动监测数据判定的限值，请选择“只供查阅”。",
+                Required: true,
+                Choices: Cells.Words(Periods),
+                Width: 10
+            )
             {
                 Also = ["取值时间"],
             },
@@ -49,11 +55,11 @@ internal sealed class StandardSheet(LawInForce law, ISourceRules factors, Factor
             },
             new(Unit, "如mg/L、mg/m3；pH不填。", Example: "mg/L", Width: 10),
             new(Oxygen, "按折算浓度判定的废气填写；不填时按实测浓度判定。", Example: "9", Width: 14) { Also = ["基准含氧量（%）"] },
-            new(Cold, "原文写作5（8）的，限值填5，此处填8。", Width: 20),
+            new(Cold, "如原文写作5（8），限值填5，此处填8。", Width: 20),
             new(Clause, "限值出处的表号，文书将引用。", Example: "表1", Width: 8) { Also = ["条款"] },
             new(Remark, "监控位置等，显示在限值旁边。", Width: 24),
             new(Existing, "晚于施行日期时在第一行填写。", Width: 16),
-            new(Until, "已经规定了最后一天的，在第一行填写。", Width: 12),
+            new(Until, "如已规定最后一天，请在第一行填写。", Width: 12),
         ];
 
     // GB18918—2002 and GB 18918-2002 are one standard.

@@ -24,7 +24,7 @@ internal sealed class CredentialChecker(
     /// <param name="By">How the user authenticated, for the audit log.</param>
     internal sealed record Admitted(Account Account, IReadOnlyList<Post> Posts, string By);
 
-    public static Refusal CodeWanted { get; } = Refusal.Of("code-wanted", "请输入验证器上的六位动态码；手机不在身边的，可以输入一个恢复码。");
+    public static Refusal CodeWanted { get; } = Refusal.Of("code-wanted", "请输入验证器上的六位动态码；如手机不在身边，可以输入一个恢复码。");
 
     private static readonly Refusal CodeWrong = Refusal.Of("code-wrong", "动态码不对或已经用过。请等待下一个动态码，并核对手机的时间；连续输错会暂时锁定。");
 

@@ -7,7 +7,7 @@ internal sealed class RotateApiKey : EntityAction<ApiKey, RotateApiKey.Request>
 
     internal sealed record Request(
         long Version,
-        [FormField("旧密钥保留时间（小时）", Hint = "自当前时间起算，供系统管理员领取和对方更换，最多168；已经泄露的填0")] int Hours
+        [FormField("旧密钥保留时间（小时）", Hint = "自当前时间起算，供系统管理员领取和对方更换，最多168；如已经泄露，请填0")] int Hours
     ) : IRequest;
 
     public override Task<Refusal?> Execute(ApiKey entity, Request request, UnitOfWork work)

@@ -26,7 +26,7 @@ const confirmedBy = computed(() => (props.file.case.legalReview?.confirmsTypedBa
       </dl>
       <CitedWords :penalty="law.chosen.penaltyLaw" :duty="law.chosen.violatedLaw" :day="actTo" />
     </div>
-    <p class="hint">案由目录中无此条。如填写有误，由承办人在调查阶段“认定违法事实”中更正。</p>
+    <p class="hint">案由目录未收录该条款。如填写有误，请承办人在调查阶段通过“认定违法事实”更正。</p>
   </section>
 </template>
 

@@ -39,7 +39,7 @@ const topOf = (place: number) => `${22 + (place + 0.5) / finedCases.value.length
         <b v-if="own" class="own" :style="{ left: leftOf(own) }"><span>本案</span></b>
         <small v-for="mark in axis.marks" :key="mark" :style="{ left: leftOf(mark) }" aria-hidden="true">{{ shortYuan(mark) }}</small>
       </div>
-      <p class="hint">实心：您可查看的本地决定，空心：外地公开（不计入）；越靠上越相近。浅底为通常范围，深底为中间一半。类案适用的条款可能不同，罚款以本案的法定幅度为限。</p>
+      <p class="hint">实心点为您可查看的本地决定，空心点为外地公开的决定（不计入）；越靠上越相近。浅色区域为通常范围，深色区域为居中的一半案件。类案适用的条款可能不同，罚款以本案的法定幅度为限。</p>
     </template>
   </figure>
 </template>

@@ -25,7 +25,7 @@ async function linkToSource(knownId: string) {
 
 <template>
   <div v-if="offer" class="source-offer no-print">
-    <span>{{ plainText(offer.party) }}{{ offer.known.length ? '可能已有档案，本件尚未归入。' : '暂无污染源档案，抽查和后续举报将无法关联该对象。' }}</span>
+    <span>{{ plainText(offer.party) }}{{ offer.known.length ? '可能已有档案，本件尚未归入。' : '暂无污染源档案，无法纳入抽查，也无法关联后续举报。' }}</span>
     <el-button v-for="one in offer.known" :key="one.id" size="small" @click="linkToSource(one.id)">归入{{ plainText(one.name) }}</el-button>
     <RequestButton :path="`/api/source-offers/${id}`" word="建立污染源档案" verb="建档" size="small" :initial="initial" :overrides="{ kind: { kind: 'radio' } }"
       next="举报件、线索、任务、责令改正和案件一并归入。如建档有误，可在档案中修改或合并。" @done="onLinked">

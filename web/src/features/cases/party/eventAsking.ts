@@ -24,6 +24,6 @@ export function recordPartyEvent({ case: { party, decision }, daily }: CaseFileV
   const kinds = Object.entries(words.PartyEventKind).filter(([key]) => (key === 'renamed' ? isDecided : !isPerson || !successionKinds.includes(key)))
   return {
     overrides: ({ kind }) => ({ kind: oneOf(kinds.map(([key, { word }]) => [key, word])), ...fitDetails(kind) }),
-    next: isDecided ? '已有的文书不变；此后的催告书、强制执行申请书使用新名称或承受人。' : '如当事人更名或有承受人，请再“补正当事人信息”。',
+    next: isDecided ? '已有的文书不变；此后的催告书、强制执行申请书使用新名称或承受人。' : '如当事人已更名或有权利义务承受人，请另行办理“补正当事人信息”。',
   }
 }

@@ -58,7 +58,7 @@ function openForm(form: string, set?: Schemas['SetOutsideSystemRequest']) {
     <RequestForm v-if="editedSystem" v-model:open="isFormOpen" path="/api/outside-systems" :title="plainText(editedSystem.form)" verb="保存"
       :overrides="overrides"
       :extra-body="{ form: editedSystem.form }"
-      :initial="editedSystem.set ? { ...editedSystem.set } : { dayField: editedSystem.days[0] ?? '', since: today() }" next="符合的事项一分钟内列入待录。"
+      :initial="editedSystem.set ? { ...editedSystem.set } : { dayField: editedSystem.days[0] ?? '', since: today() }" next="符合条件的事项将在一分钟内列入“待录入”。"
       @done="load.reload()" />
   </article>
 </template>

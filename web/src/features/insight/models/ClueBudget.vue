@@ -47,7 +47,7 @@ function choose(budget: number) { [chosenBudget.value, isDraftOpen.value] = [bud
             </TableColumn>
           </el-table>
           <p class="hint">
-            各档阈值按公开数据和模拟排放口测定，不是本地的实测结果{{ data.ownModels ? '；本局另已调整模型的权重或阈值，出入可能更大' : '' }}，请对照下表。
+            各档阈值按公开数据和模拟排放口测定，不是本地的实测结果{{ data.ownModels ? '；本局已调整模型的权重或阈值，实际偏差可能更大' : '' }}，请对照下表。
             调整由监控或监管人员起草，法制人员在<RouterLink to="/rule-drafts">规则草案</RouterLink>中施行。
           </p>
         </section>

@@ -41,7 +41,7 @@ const rates = [['precision', '查实率（已到现场的线索）'], ['yield', 
               <div v-for="[key, word] in counts" :key="key" class="grow"><dt>{{ word }}</dt><dd><CellLink :cell="data.whole[key]" /></dd></div>
             </dl>
             <p v-if="failingModels.length" class="fault">无成效的模型：{{ failingModels.map(line => line.name).join('、') }}。可在阈值试算中调低权重或收紧阈值。</p>
-            <p v-else class="hint">暂无可判定为无成效的模型。</p>
+            <p v-else class="hint">暂未发现无成效的模型。</p>
           </section>
           <section class="card">
             <h2>各检查方式的问题发现率</h2>

@@ -82,7 +82,7 @@ watch(outcome, now => emit('said', now.join('')), { immediate: true })
             {{ row.factor }}：{{ plainText(row.say) }}
           </TableColumn>
         </el-table>
-        <p class="hint foot gap-above">仅复算部分命中，优先复算有核查结论的命中；分钟数据得出的、按现行阈值也不再成立的不计。起草后，法制人员的试算覆盖全部排放口。</p>
+        <p class="hint foot gap-above">仅复算部分命中，优先复算有核查结论的命中；由分钟数据得出的命中，以及按现行阈值也不再成立的命中，均不计入。起草后，法制人员的试算覆盖全部排放口。</p>
       </template>
     </LoadState>
   </section>

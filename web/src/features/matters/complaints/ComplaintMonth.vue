@@ -62,7 +62,7 @@ const monthName = (day: string) => `${day.slice(0, 4)}年${Number(day.slice(5, 7
               </p>
             </div>
             <p class="hint">
-              按收到日期统计，办理情况截至目前。已办结含不予受理和转其他部门；逾期含逾期办结件；不含撤回件；导入时无期限的举报不计入按期办结和逾期。{{ data.incomplete }}
+              按收到日期统计，办理情况截至目前。已办结数包含不予受理和转其他部门的举报，逾期数包含逾期办结的举报；撤回的举报不计入；导入时无期限的举报不计入按期办结和逾期。{{ data.incomplete }}
             </p>
           </section>
           <section class="card">

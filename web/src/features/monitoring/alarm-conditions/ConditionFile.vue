@@ -46,7 +46,7 @@ const view = ref<'standings' | 'steps' | 'changes'>('standings')
           <h2 class="gap-below">条件</h2>
           <ol class="levels">
             <li v-for="(say, at) in data.condition.ruleSay.split('。')" :key="at">
-              {{ plainText(say) }}；不再满足（按解除值）{{ data.rule.levels[at]?.clearMinutes ?? 0 }} 分钟后解除
+              {{ plainText(say) }}；按解除值判断，持续 {{ data.rule.levels[at]?.clearMinutes ?? 0 }} 分钟不再满足该条件后，解除本级报警
             </li>
           </ol>
           <p class="hint">

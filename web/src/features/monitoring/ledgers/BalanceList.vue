@@ -14,7 +14,7 @@ const session = useSession()
   <ListPage name="balances" path="/api/balances" search-for="企业、排放口" :initial="{ from: '', to: '', outletId: '' }"
     :row-title="row => `${row.outletName} ${row.day}`" :looks="{ ratio: { text: row => row.ratio && Math.round(row.ratio * 1000) / 1000 } }"
     :empty="{ title: '暂无物料衡算', detail: '企业填报台账或废水排放口登记进水口后，随每日排放量统计自动进行。' }">
-    <template #above><p class="hint note inset">排放量以自动监测为准，投入以台账或进水口监测为准。不符是线索，不是违法结论；数据补传、台账更正后重新衡算，原结果留存。</p></template>
+    <template #above><p class="hint note inset">排放量以自动监测为准，投入以台账或进水口监测为准。两者不符仅作为线索，不是违法结论；数据补传或台账更正后，系统将重新衡算，原结果留存。</p></template>
     <template #filters="{ filter }"><DayRange v-model:from="filter.from" v-model:to="filter.to" /></template>
     <template #drawer="{ row, reload }">
       <div class="card in-column-close">

@@ -14,7 +14,7 @@ const session = useSession()
 const list = ref<{ reload: () => Promise<void> }>()
 const empty = {
   title: '暂无台账。不燃煤、不处理污水的单位无需填报',
-  detail: '燃煤单位每日填报燃煤量、全硫分和脱硫效率，污水处理单位填报进水量和进水化学需氧量。系统据此核对自动监测的排放量，更正将予以记录。',
+  detail: '燃煤单位每日填报燃煤量、全硫分和脱硫效率，污水处理单位填报进水量和进水化学需氧量。系统据此核对自动监测的排放量，每次更正均有记录。',
 }
 const isFormOpen = ref(false)
 const row = ref<LedgerRow>()

@@ -18,6 +18,6 @@ import { shortText, spanText, toMillis } from '@/ui/format'
     <template #actions="{ reload }">
       <RequestButton path="/api/outages" word="登记平台中断" permission="manageMonitors" next="对所有企业生效，涉及的日期几分钟内重新统计。" @done="reload" />
     </template>
-    <template #above><p class="hint note inset">查明前一律视为平台原因：该时段不计为企业断线，不因此预警或督办。因此缺失的小时不计入传输有效率的应传数，补传的数据照常计入。</p></template>
+    <template #above><p class="hint note inset">原因查明前，一律视为平台原因：该时段不计为企业断线，也不预警或督办。由此缺失的小时不计入传输有效率的应传数，补传的数据照常计入。</p></template>
   </ListPage>
 </template>

@@ -35,7 +35,7 @@ const keepIfChinese = (text?: string | null) => (text && /[一-龥]/.test(text) 
             <p class="hint">{{ data.rule.kindWord }} · {{ data.rule.document }} · {{ data.rule.clause }}</p>
           </div>
           <RequestButton v-if="data.rule.state === 'waiting'" :path="`/api/rules/${digest}/confirm`" :word="confirmWord([data.rule])" permission="confirmRules"
-            :title="`确认规则：${data.rule.title}`" verb="确认" next="只需确认一次，记入您的姓名和时间；此后依据此规则的文书可签发。"
+            :title="`确认规则：${data.rule.title}`" verb="确认" next="只需确认一次，系统将记入您的姓名和确认时间；确认后，方可签发依据该规则制作的文书。"
             :overrides="{ source: isSetting(data.rule) ? null : { kind: 'text' } }" :extra-body="isSetting(data.rule) ? { source: '本系统的设置，无原文' } : {}"
             @done="load.reload()" />
         </header>

@@ -33,7 +33,7 @@ const save = (policy: Policy) => perform(async () => {
 }, '登录策略已生效')
 
 async function applyLevelThree() {
-  const text = '不达标的各项改为等级保护三级的要求，更严格的设置保持不变，立即生效。须使用但尚未设置动态码的人员（包括您），下一步操作前须先用手机设置；请先通知相关人员，并核对办公网。'
+  const text = '不达标的各项将按等级保护三级的要求调整并立即生效，更严格的设置保持不变。须使用但尚未设置动态码的人员（包括您），下一步操作前须先用手机设置；请先通知相关人员，并核对办公网。'
   if (await confirmAction(text, '设为三级')) await save(load.data.value!.levelThree)
 }
 </script>

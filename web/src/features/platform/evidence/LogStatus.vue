@@ -37,7 +37,7 @@ defineExpose({ signed })
         <details class="figure wide">
           <summary>检查点与验证公钥</summary>
           <template v-if="data.checkpoint">
-            <p class="hint">请将检查点抄录或打印留存在本系统之外：日后据此可查出日志被截短、退回或替换。</p>
+            <p class="hint">请抄录或打印下方的检查点，在本系统之外另行保管。日后可据此核验日志是否被删改。</p>
             <pre class="code">{{ data.checkpoint }}</pre>
           </template>
           <p class="hint">验证公钥（对外公布，供核验证据包时填写）：</p>

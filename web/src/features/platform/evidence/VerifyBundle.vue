@@ -33,7 +33,7 @@ async function check() {
       @drop.prevent="over = false; selectFile($event.dataTransfer?.files[0])"><input type="file" accept=".zip" aria-label="选择证据包"
         @change="selectFile(($event.target as HTMLInputElement).files?.[0])">
       <strong>选择证据包</strong>（.zip），或拖到此处</label>
-    <p><el-checkbox v-model="ownKeysOnly" @change="check">仅信任本单位公布的公钥（不勾选时使用包内公钥，需人工比对编号）</el-checkbox></p>
+    <p><el-checkbox v-model="ownKeysOnly" @change="check">只用本单位公布的公钥核验（不勾选则使用证据包自带的公钥，须人工核对公钥编号）</el-checkbox></p>
     <p v-if="busy" class="hint" role="status">正在核验 {{ fileName }}…</p>
     <template v-else-if="report">
       <p class="hint">{{ fileName }}</p>

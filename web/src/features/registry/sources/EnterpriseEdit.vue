@@ -128,7 +128,7 @@ async function save() {
         :options="optionsOf(['重点排污单位', '排污许可重点管理', '正面清单'])" />
     </FormField>
     <FormField v-if="isFirm || source" field="state" label="生产状态"
-      hint="停产、关闭自保存当天起生效：未上传的数据不计入应传，断线不再督办；仍上传正常数据的日期除外。此前已停产的时段，请企业补做停运标记。档案中在办的督办单和线索不会自动结束，请办结或撤销。">
+      hint="停产、关闭自保存当天起生效：未上传的数据不计入应传，断线不再督办；仍上传正常数据的日期除外。如此前已停产，请企业为该时段补做停运标记。档案中在办的督办单和线索不会自动结束，请办结或撤销。">
       <el-radio-group aria-label="生产状态" v-model="model.state" :options="optionsOf(enterpriseStates)" />
     </FormField>
     <RequestFields v-model="model" :fields="pickFields('note')" />

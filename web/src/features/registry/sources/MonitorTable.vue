@@ -57,7 +57,7 @@ const mayBind = () => props.source.outlets.some(outlet => !outlet.closed)
     :more="({ record }) => ({ record: record === 'main' })" :extra-body="{ codes: [], version: monitorToBind.version }" @update:open="monitorToBind = undefined"
     @done="emit('changed')" />
   <RequestForm v-if="bindingToEnd" open :path="`/api/monitors/${bindingToEnd.monitor.id}/bindings/${bindingToEnd.binding.id}/end`" title="终止绑定" verb="保存"
-    next="如已指定接替设备，该设备自次日起代表该排放口。" :initial="{ until: bindingToEnd.binding.until ?? today() }" :extra-body="{ version: bindingToEnd.monitor.version }"
+    next="如已指定接替设备，自次日起该排放口采用接替设备的数据。" :initial="{ until: bindingToEnd.binding.until ?? today() }" :extra-body="{ version: bindingToEnd.monitor.version }"
     @update:open="bindingToEnd = undefined" @done="onEnded" />
 </template>
 
