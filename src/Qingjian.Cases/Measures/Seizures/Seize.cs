@@ -124,7 +124,7 @@ internal sealed class Seize(CaseServices services, MeasureLaw law, SeizureLaw fa
         [
             new(
                 "not-summoned",
-                "当事人未到场的，写明通知到场的情况",
+                "如当事人未到场，请填写通知其到场的情况",
                 Article,
                 it => it.Request.Presence == PartyPresence.Absent && (!it.Request.Summoned || string.IsNullOrWhiteSpace(it.Request.Summons)),
                 "实施查封、扣押须通知当事人到场。请在通知后确认，并填写通知的时间、方式和对象。"
