@@ -26,7 +26,7 @@ const Summary = defineComponent((props: { path: string }) => {
   <div v-if="here.lists.length" class="further-lists no-print">
     <Summary v-for="list in here.lists" :key="list.path" :path="list.path" />
     <p v-if="empties.length" class="empties">
-      暂无记录：<RouterLink v-for="list in empties" :key="list.path" :to="list.path">{{ list.title }}</RouterLink>
+      <span v-for="list in empties" :key="list.path"><RouterLink :to="list.path">{{ list.title }}</RouterLink>：暂无记录</span>
     </p>
   </div>
 </template>

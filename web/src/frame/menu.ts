@@ -36,5 +36,11 @@ export function surroundingsOf(path: string, menu: readonly OpenEntry[], all: re
 export function useMenu() {
   const [all, session, choices, route] = [useFunctions(), useSession(), useMenuChoices(), useRoute()]
   const menu = computed(() => openEntries(menuOf({ ...session.post, smallOffice: choices.smallOffice, noLoggers: choices.noLoggers }), all.value))
-  return { menu, here: computed(() => surroundingsOf(route.path, menu.value, all.value)) }
+  const here = computed(() => {
+    if (route.path !== `/sources/${session.onlyPlant}`) return surroundingsOf(route.path, menu.value, all.value)
+    // A firm's own file takes the place of the list of sources.
+    const list = surroundingsOf('/sources', menu.value, all.value)
+    return { ...list, sisters: list.sisters.map(page => (page.path === '/sources' ? { ...page, path: route.path } : page)) }
+  })
+  return { menu, here }
 }

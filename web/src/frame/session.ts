@@ -54,6 +54,9 @@ export const useSession = defineStore('session', () => {
   const together = computed(() => session.value?.together ?? false)
   /** Posts for enterprises; several where a group or a contractor works for many plants. */
   const plants = computed(() => posts.value.filter(one => one.enterpriseId))
+  /** The id of the plant, while a firm sees a single one. */
+  const onlyPlant = computed(() => (together.value ? undefined : post.value?.enterpriseId ?? undefined))
+  const isFirm = computed(() => Boolean(post.value?.enterpriseId))
   /** The name of a plant, for lists that mix several plants; undefined while a single plant is shown. */
   const plantOf = (enterpriseId: string | null | undefined) =>
     (together.value ? plants.value.find(one => one.enterpriseId === enterpriseId)?.enterprise : undefined)
@@ -81,5 +84,8 @@ export const useSession = defineStore('session', () => {
     setSession(undefined)
   }
 
-  return { together, plants, plantOf, session, name, post, posts, joined, switchesPosts, demo, duties, may, find, refresh, switchPost, signOut, forget }
+  return {
+    together, plants, onlyPlant, isFirm, plantOf, session, name, post, posts, joined, switchesPosts, demo, duties,
+    may, find, refresh, switchPost, signOut, forget,
+  }
 })

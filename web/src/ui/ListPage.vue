@@ -6,6 +6,7 @@ import type { Query } from '@/api/client'
 import type { Lists, QueryOf, RowOf } from '@/api/served'
 import type { Topic } from '@/api/words'
 import { useDivisions } from '@/frame/divisions'
+import { useSession } from '@/frame/session'
 import CodeLink from './CodeLink.vue'
 import FormDrawer from './FormDrawer.vue'
 import { describeFilters } from './list/filterWords'
@@ -21,7 +22,9 @@ import StateTabs from './list/StateTabs.vue'
 import StepSentence from './list/StepSentence.vue'
 import { SUMMARY_ROWS, summaryKey } from './list/summary'
 import { usePrinting } from './list/usePrinting'
-import { exportKeys, fittingColumns, headOf, isFigure, sharedWidths, sortKey, valueOf, type Column, type Empty, type StateTab } from './list/columns'
+import {
+  exportKeys, fittingColumns, forOnePlant, headOf, isFigure, sharedWidths, sortKey, valueOf, type Column, type Empty, type StateTab,
+} from './list/columns'
 import { columnsOf, declaredAt, stepOf, type ColumnKey, type Look } from './list/declared'
 import OfferedFilters from './list/OfferedFilters.vue'
 import { useCellWidths } from './list/useCellWidths'
@@ -111,7 +114,7 @@ defineSlots<{
   /** Replaces the tabs. `asked` is the query that the list sends to the server. */
   states?: (props: { state: string, filter: Conditions, asked: Query, show: (state: string) => void }) => unknown
   /** Between head and table: a note, a chart, a sum. */
-  above?: (props: { filter: Conditions }) => unknown
+  above?: (props: { filter: Conditions, counts?: Readonly<Record<string, number>> }) => unknown
   /** Left of the paging: sums, notes. */
   foot?: () => unknown
 }>()
@@ -120,8 +123,10 @@ const slots = useSlots()
 const [route, router, divisions] = [useRoute(), useRouter(), useDivisions()]
 const heading = computed(() => props.title ?? route.meta.title ?? '')
 const declared = declaredAt(props.path)
-const allColumns = computed(() => props.columns ?? columnsOf<Row>(declared!, props.shows, props.looks)
+const givenColumns = computed(() => props.columns ?? columnsOf<Row>(declared!, props.shows, props.looks)
   .flatMap(column => (props.adds?.column && column.key === props.adds.after ? [column, props.adds.column] : [column])))
+const session = useSession()
+const allColumns = computed(() => (session.onlyPlant ? forOnePlant(givenColumns.value, key => `cell-${key}` in slots) : givenColumns.value))
 const tabs = computed(() => props.states ?? declared?.tabs ?? [])
 const offeredFilters = declared?.filters ?? []
 const hasSteps = declared?.steps ?? false
@@ -324,7 +329,7 @@ defineExpose({ reload: load.reload, filter, state, rows })
     </div>
     <p v-if="rows.length < total" class="only-printed">此处仅为 {{ total }} 条中的 {{ rows.length }} 条。如需打印全部，请点击列表右上角的“打印”。</p>
     <slot name="states" :state="state" :filter="filter as Conditions" :asked="list.narrowed.value" :show="key => { state = key }" />
-    <slot name="above" :filter="filter as Conditions" />
+    <slot name="above" :filter="filter as Conditions" :counts="counts ?? undefined" />
     <EmptyState v-if="problem && !load.data.value" class="box" :kind="problem.status === 403 ? 'no-right' : 'error'" :title="problem.title"
       :detail="problem.detail" :code="problem.code">
       <el-button @click="load.reload()">重试</el-button>

@@ -146,7 +146,7 @@ async function order() {
 
 async function answer() {
   const page = await desk(enterprise)
-  await openRow(page, '/orders', firm, kiln.order)
+  await openRow(page, '/orders', '待反馈', kiln.order)
   await doAct(page, '反馈')
   await settled(page)
   await choose(page, '原因', '治理设施故障')

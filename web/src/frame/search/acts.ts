@@ -26,6 +26,8 @@ export const acts: readonly Act[] = [
   onFile('提请立案', '/clues?state=confirmed', 'investigateCases', '案件 提出立案 立案申请 办案', '请选择已查实的线索，再点击“提出立案”'),
   onFile('当场处罚', '/clues?state=confirmed', 'investigateCases', '简易程序 现场处罚', '请打开已查实的线索，再点击“当场处罚”'),
   onFile('登记采样', '/cases?state=investigating', 'investigateCases', '取样 样品 采样记录', '请打开案件，再点击“登记采样情况”；现场采样在手机端的检查笔录中登记'),
+  onFile('制作询问笔录', '/cases?state=investigating', 'investigateCases', '询问笔录 调查询问笔录', '请打开案件，再点击“制作询问笔录”'),
+  onFile('试算罚款', '/cases?state=investigating', 'investigateCases', '算罚款 计算罚款', '请打开案件，认定违法事实后点击“裁量”'),
   onFile('登记监测结果', '/samples', 'handleTasks', '监测报告 检测报告 检测结果 化验结果 样品', '请选择样品，再点击“登记结果”'),
   onFile('登记缴款', '/fines?state=owing', 'executeDecisions', '缴费 交罚款 缴罚款 缴纳罚款 收款', '请打开待缴的案件，再点击“登记缴款”'),
   byPage('导入缴款', '/fines/import', '对账 银行流水'),

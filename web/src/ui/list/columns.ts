@@ -53,6 +53,17 @@ export const headOf = <Row>({ label, unit, kind }: Column<Row>) => {
   return shownUnit ? `${label}（${shownUnit}）` : label
 }
 
+/**
+ * The columns for a firm that sees one plant. Its own name and county are hidden, and the next text names the row.
+ * A cell that the page draws itself has no link to the row, so it cannot lead.
+ */
+export function forOnePlant<Row>(columns: Column<Row>[], isDrawnByPage: (key: string) => boolean): Column<Row>[] {
+  const repeats = ({ key }: Column<Row>) => key === 'enterpriseName' || key === 'divisionName'
+  const canLead = (column: Column<Row>) => !repeats(column) && !column.hidden && (column.kind ?? 'text') === 'text' && !isDrawnByPage(column.key)
+  const first = (repeats(columns[0]!) && columns.find(canLead)) || columns[0]!
+  return [first, ...columns.filter(column => column !== first).map(column => (repeats(column) ? { ...column, hidden: true } : column))]
+}
+
 export const isFigure = <Row>({ kind }: Column<Row>) => kind === 'number' || kind === 'money'
 
 const widths: Partial<Record<CellKind, number>> = { number: 112, money: 116, time: 158, date: 122, state: 96, due: 156 }

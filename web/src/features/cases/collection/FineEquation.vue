@@ -2,16 +2,16 @@
 import Money from '@/ui/Money.vue'
 import { shares, type Sums } from './shares'
 
-/** 罚没金额 + 加处罚款 = 已缴 + 核销 + 冲减 + 未到期 + 逾期未缴, in figures and as one bar. */
+/** 罚没金额 + 加处罚款 = 已缴 + 核销 + 冲减 + 未到期 + 逾期未缴, in figures and as one bar. Terms of zero are left out. */
 defineProps<{ sums: Sums }>()
 </script>
 
 <template>
   <div class="in-column-close">
     <div class="terms">
-      <p><span>罚没金额</span><Money :fen="sums.imposed" bare /></p><b>+</b>
-      <p><span>加处罚款</span><Money :fen="sums.lateFee" bare /></p>
-      <template v-for="({ key, word, colour }, at) in shares" :key="key">
+      <p><span>罚没金额</span><Money :fen="sums.imposed" bare /></p>
+      <template v-if="sums.lateFee"><b>+</b><p><span>加处罚款</span><Money :fen="sums.lateFee" bare /></p></template>
+      <template v-for="({ key, word, colour }, at) in shares.filter(share => sums[share.key])" :key="key">
         <b>{{ at ? '+' : '=' }}</b><p><span><i :style="{ background: colour }" />{{ word }}</span><Money :fen="sums[key]" bare /></p>
       </template>
       <p v-if="sums.toRefund" class="fault at-end"><span>另应退还</span><Money :fen="sums.toRefund" bare /></p>

@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useDivisions } from '@/frame/divisions'
+import ListLead from '@/ui/list/ListLead.vue'
 import { useLive } from '@/ui/useLive'
 import { useFollowingLoad } from '@/ui/useLoad'
 import { dayText, moneyText } from '@/ui/format'
@@ -10,7 +11,7 @@ import FineEquation from './FineEquation.vue'
 import { shares } from './shares'
 
 /** The sums of the ledger on its day, and at the ends of the months before. A month opens the ledger of its last day. */
-const props = defineProps<{ on?: string, q?: string, from?: string, to?: string }>()
+const props = defineProps<{ on?: string, q?: string, from?: string, to?: string, owing?: number }>()
 const emit = defineEmits<{ choose: [day: string] }>()
 const divisions = useDivisions()
 const query = computed(() => ({
@@ -20,12 +21,17 @@ const load = useFollowingLoad(() => get('/api/fines/totals', query.value))
 useLive('cases', () => void load.reload())
 const maxTotal = computed(() => Math.max(1, ...(load.data.value?.months ?? []).map(month => month.imposed + month.lateFee)))
 const describeMonth = (month: Schemas['ReadFinesSums']) => `截至 ${month.on}：${shares.map(({ key, word }) => `${word} ${moneyText(month[key], '万元')}`).join('，')}`
+function owingText({ notYetDue, overdue }: Schemas['ReadFinesSums']) {
+  if (notYetDue + overdue === 0) return '无待缴罚款。'
+  return `${props.owing ? `${props.owing} 件` : '尚有罚款'}待缴，共 ${moneyText(notYetDue + overdue)}，${overdue ? `其中逾期 ${moneyText(overdue)}` : '无逾期'}。`
+}
 </script>
 
 <template>
+  <ListLead v-if="load.data.value?.total.count" :says="owingText(load.data.value.total)" :urgent="load.data.value.total.overdue > 0" />
   <section v-if="load.data.value?.total.count" class="totals" aria-label="台账合计">
     <div>
-      <p class="hint">截至 {{ dayText(load.data.value.total.on) }} 日终，共 {{ load.data.value.total.count }} 件（元），不含导入的已结案决定</p>
+      <p class="hint">截至 {{ dayText(load.data.value.total.on) }} 日终，共 {{ load.data.value.total.count }} 件，不含导入的已结案决定。金额单位：元</p>
       <FineEquation :sums="load.data.value.total" />
     </div>
     <div class="months" role="group" aria-label="各月月末的累计数">

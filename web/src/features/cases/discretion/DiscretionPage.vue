@@ -76,7 +76,7 @@ useLive('cases', () => void groundCounts.reload())
               <b>{{ row.name }}</b> <span class="hint">{{ row.conditions.filter(one => one !== row.name).join('；') }}</span>
             </TableColumn>
             <TableColumn v-slot="{ row }" :of="data" label="依据" width="186">{{ row.article }}</TableColumn>
-            <TableColumn v-slot="{ row }" :of="data" label="本局已适用" width="110" align="right">
+            <TableColumn v-if="data.some(one => one.decisions.value)" v-slot="{ row }" :of="data" label="本局已适用" width="110" align="right">
               <template v-if="row.decisions.value"><FigureLink :figure="row.decisions" /> 件，{{ row.enterprises }} 家</template>
               <span v-else class="hint">0 件</span>
             </TableColumn>

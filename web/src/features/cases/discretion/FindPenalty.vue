@@ -27,6 +27,9 @@ const causes = useFollowingLoad(() => get('/api/causes', { q: q.value, state: 'h
         </TableColumn>
       </el-table>
     </LoadState>
+    <p class="hint gap-above">
+      以上为法定幅度。试算罚款须依据案件情节：请打开<RouterLink to="/cases?state=investigating">调查中的案件</RouterLink>，认定违法事实后点击“裁量”，选择情节即显示建议金额。
+    </p>
   </section>
 </template>
 

@@ -20,7 +20,11 @@ const downloadWorkbook = () => perform(() => download(`/api/shipped-discretion-t
       <article class="card in-column-close">
         <header><h1>{{ data.title }}</h1><el-button @click="downloadWorkbook">下载表格</el-button></header>
         <p class="hint">{{ data.source }}</p>
-        <TableSheet :sheet="data" />
+        <details v-if="data.note" class="box-caution">
+          <summary>本表仅供参考，不是任何省份的裁量基准。点击查看来源和待核对的内容。</summary>
+          {{ data.note }}
+        </details>
+        <TableSheet :sheet="{ ...data, note: '' }" />
       </article>
     </template>
   </LoadState>

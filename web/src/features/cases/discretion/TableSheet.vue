@@ -4,7 +4,7 @@ import { words } from '@/api/words'
 import StateTag from '@/ui/StateTag.vue'
 import { plainText } from '@/ui/format'
 import { yuan } from '../ordinary/case'
-import { worthOf } from './tables'
+import { ruleInChinese, worthOf } from './tables'
 
 /** A complete discretion table: its rule, its grades, and the current results of its test vectors. */
 defineProps<{ sheet: Schemas['ShowTablesSheet'] }>()
@@ -16,7 +16,7 @@ const fromText = (factor: Schemas['DiscretionFactor'], option: Schemas['Discreti
   <div class="sheet in-column-close">
     <p v-if="sheet.note" class="note box-caution">{{ plainText(sheet.note) }}</p>
     <p>适用：{{ plainText(sheet.causes) || '未指定案由' }}</p>
-    <p>{{ plainText(sheet.rule.join('')) }}</p>
+    <p>{{ plainText(sheet.rule.map(ruleInChinese).join('')) }}</p>
     <table v-if="sheet.factors.length">
       <thead><tr><th>因素</th><th>档次</th><th>数值</th><th>按案卷材料自动选定的条件</th></tr></thead>
       <tbody v-for="factor in sheet.factors" :key="factor.id">

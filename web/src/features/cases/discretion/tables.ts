@@ -23,3 +23,8 @@ export const roundings = new Map<string, Schemas['FineRounding']>(ways.flatMap((
 /** Whether a post imports and corrects tables. */
 export const keepsTables = (session: { may: (duty: 'dispatchTasks' | 'confirmRules') => boolean }) =>
   session.may('dispatchTasks') || session.may('confirmRules')
+
+/** A sentence of a table's rule, with the names and signs of a formula as they are written on paper. */
+export const ruleInChinese = (sentence: string) => (sentence.includes('罚款 = ')
+  ? sentence.replace(/（LOW、HIGH.*?）/, '').replace(/\bLOW\b/g, '法定最低额').replace(/\bHIGH\b/g, '法定最高额').replace(/\*/g, '×').replace(/\//g, '÷')
+  : sentence)

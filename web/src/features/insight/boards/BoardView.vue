@@ -56,15 +56,15 @@ async function remove(board: Board) {
           <h1>{{ plainText(data.title) }}</h1>
           <PeriodPicker v-if="hasQuestions" v-model="days" />
           <span class="hint end">{{ divisions.chosenName }} · {{ data.mine ? '我的看板' : data.ownerName ? `${plainText(data.ownerName)}的看板` : '内置模板' }}</span>
-          <el-button v-if="!isHome" @click="perform(() => boards.chooseHome(id === 'overview' ? '' : id), '今日总览改为该看板')">设为我的总览</el-button>
-          <el-button v-else-if="boards.home" @click="perform(() => boards.chooseHome(''), '已恢复默认总览')">恢复默认总览</el-button>
+          <el-button v-if="!isHome" text @click="perform(() => boards.chooseHome(id === 'overview' ? '' : id), '今日总览改为该看板')">设为我的总览</el-button>
+          <el-button v-else-if="boards.home" text @click="perform(() => boards.chooseHome(''), '已恢复默认总览')">恢复默认总览</el-button>
           <ShareButton :to="{ path: '/analysis', query: { ...query, board: id } }" />
           <template v-if="hasQuestions">
             <FileButton :save="format => download(`/api/boards/${id}/file`, { ...asked(days), ...divisions.scope, format })" />
-            <el-button @click="isScheduleOpen = true">定时报告</el-button>
+            <el-button text @click="isScheduleOpen = true">定时报告</el-button>
           </template>
           <el-button v-if="data.mine" type="primary" @click="isArranging = true">编排</el-button>
-          <el-button v-else @click="copy(data)">复制到我的看板</el-button>
+          <el-button v-else text @click="copy(data)">复制到我的看板</el-button>
         </header>
         <p v-if="caveat" class="hint caveat">{{ caveat }}</p>
         <div v-if="data.pieces.length" class="board">

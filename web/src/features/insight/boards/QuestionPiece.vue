@@ -26,7 +26,7 @@ watchEffect(() => emit('caveat', name.value, answer.value?.coverageNote ?? ''))
     <header>
       <h2><RouterLink :to="{ path: '/analysis', query: addressOf(fullQuery) }" title="在自助分析中打开">{{ name }}</RouterLink></h2>
       <span v-if="question.period !== 'days'" class="period" :title="scope">{{ words.AnalysisPeriod[question.period].word }}</span>
-      <span v-if="!problem" class="hint" :title="scope">{{ scope }}</span>
+      <span v-if="!problem" class="hint" :title="scope">{{ answer?.shape === 'figure' ? scope.split(' · ')[0] : scope }}</span>
     </header>
     <p v-if="problem" class="hint" role="status">{{ problem.title }} <button type="button" class="as-link" @click="reload()">重试</button></p>
     <el-skeleton v-else-if="!answer" :rows="0" animated />

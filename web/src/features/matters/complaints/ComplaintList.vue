@@ -41,6 +41,7 @@ const yearLink = (query: Record<string, string> = {}) => ({ path: '/complaints',
     <template #actions>
       <el-button v-if="session.may('registerComplaints')" @click="$router.push('/complaints/import')">导入工单</el-button>
       <el-button v-if="session.may('registerComplaints')" type="primary" @click="isRegisterOpen = true">登记举报</el-button>
+      <span v-else class="hint">如需登记举报，请交内勤、监管科室人员或执法负责人办理</span>
       <RegisterComplaint v-model:open="isRegisterOpen" />
     </template>
     <template #filters="{ filter }">
@@ -76,5 +77,5 @@ const yearLink = (query: Record<string, string> = {}) => ({ path: '/complaints',
 <style scoped>
 .rates { display: flex; flex-wrap: wrap; gap: var(--gap-2) var(--gap-6); align-items: baseline; padding: var(--gap-3) var(--gap-4); color: var(--ink-2); }
 .rates b, .rates p:not(.spots) a { font-size: 20px; font-weight: 600; } .rates b { color: var(--ink); }
-.spots { flex: 1 1 320px; } .spots a { margin-right: var(--gap-3); }
+.spots { flex: 1 1 320px; } .spots a { display: inline-block; margin-right: var(--gap-3); }
 </style>

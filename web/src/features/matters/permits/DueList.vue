@@ -14,7 +14,7 @@ const session = useSession()
       <el-button @click="$router.push('/sources/import?kind=entry-permit-duty')">导入许可证规定的事项</el-button>
     </template>
     <template #above>
-      <p class="hint inset">列出持证企业按许可证应履行的事项及其上一期、下一期；点击企业名称查看许可证。“未核对”仅表示本系统无记录，不代表企业未履行。</p>
+      <p class="hint inset">列出持证企业按许可证应履行的事项及其上一期、下一期；点击所在行查看许可证。“未核对”仅表示本系统无记录，不代表企业未履行。</p>
     </template>
     <template #bulk="{ rows, reload }"><DueActs :rows="rows" @done="reload" /></template>
   </ListPage>

@@ -25,7 +25,8 @@ async function openSample() {
 
 <template>
   <ListPage name="samples" path="/api/samples" by-division search-for="瓶号、被检查人、笔录编号" :row-path="row => `/samples/${row.id}`"
-    :shows="['bottle', 'target', 'state', 'outcome', 'doubts', 'holder', 'takenAt', 'point', 'factors']"
+    :shows="['target', 'factors', 'outcome', 'state', 'doubts', 'bottle', 'holder', 'takenAt', 'point']"
+    :looks="{ holder: { label: '保管人' }, factors: { label: '监测项目及结果', minWidth: 200, text: row => row.reports.at(-1)?.result || row.factors } }"
     :empty="{ title: '暂无样品', detail: '检查笔录封存后，其中登记的样品在此列出。', from: '/inspections' }">
     <template #actions>
       <el-input v-model="scannedText" class="scan" aria-label="扫码或输入瓶号" placeholder="扫码或输入瓶号，回车" :maxlength="100" @keydown.enter="openSample" />

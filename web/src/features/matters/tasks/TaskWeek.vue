@@ -12,7 +12,7 @@ import { showProblem } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useFollowingLoad } from '@/ui/useLoad'
-import { dateText, DAY, plainText, shortText, stretchText, today, toMillis } from '@/ui/format'
+import { dateText, DAY, dayName, plainText, shortText, stretchText, today, toMillis } from '@/ui/format'
 import TaskActs from './TaskActs.vue'
 import { priorities, taskStates, type TaskFileView } from './task'
 
@@ -38,9 +38,9 @@ function visibleVisits(person: Person, day: string) {
   const all = visitsOf(person, day)
   return all.length > 2 && expandedCell.value !== person.personId + day ? all.slice(0, 1) : all
 }
-// The hours of a visit as its record states them.
-const hoursOf = (entry: Entry) => load.data.value!.recorded.filter(one => one.task.id === entry.id)
-  .map(({ startedAt, endedAt }) => (endedAt ? stretchText(startedAt, endedAt) : `${shortText(startedAt)} 到场`))[0]
+// The hours of a visit as its record states them. The column already names the planned day.
+const hoursOf = (entry: Entry, day: string) => load.data.value!.recorded.filter(one => one.task.id === entry.id)
+  .map(({ startedAt, endedAt }) => (endedAt ? stretchText(startedAt, endedAt) : `${shortText(startedAt)} 到场`))[0]?.replace(new RegExp(`^${dayName(day)} `), '')
 function startDrag(event: DragEvent, entry: Entry) {
   event.dataTransfer?.setData('text/plain', entry.target)
   heldEntry.value = entry
@@ -94,7 +94,7 @@ async function assignTask(person: Person, day: string) {
           <table>
             <thead><tr>
               <th>执法人员</th>
-              <th v-for="(day, at) in data.days" :key="day" :class="{ now: day === today() }">周{{ '一二三四五六日'[at] }} {{ day.slice(5) }}</th>
+              <th v-for="(day, at) in data.days" :key="day" :class="{ now: day === today() }">周{{ '一二三四五六日'[at] }} {{ dayName(day) }}</th>
             </tr></thead>
             <tbody><tr v-for="person in data.people" :key="person.personId">
               <th>
@@ -109,7 +109,7 @@ async function assignTask(person: Person, day: string) {
                   @dragend="heldEntry = undefined">
                   <RouterLink :to="`/tasks/${one.id}`" draggable="false" :title="plainText(one.target)">{{ plainText(one.target) }}</RouterLink>
                   <p><StateTag v-bind="taskStates[one.state]" /></p>
-                  <p v-if="hoursOf(one)" class="hint">{{ hoursOf(one) }}</p>
+                  <p v-if="hoursOf(one, day)" class="hint">{{ hoursOf(one, day) }}</p>
                 </div>
                 <button v-if="visitsOf(person, day).length > 2" type="button" class="as-link more"
                   @click="expandedCell = expandedCell === person.personId + day ? '' : person.personId + day">

@@ -5,6 +5,7 @@ import MeasurementTable from '@/features/monitoring/measurements/MeasurementTabl
 import { useSession } from '@/frame/session'
 import DayRange from '@/ui/DayRange.vue'
 import ListPage from '@/ui/ListPage.vue'
+import { byReader } from '@/ui/list/byReader'
 import { dayText, plainText, shortText, unitText } from '@/ui/format'
 import { optionsOf } from '@/ui/tone'
 
@@ -16,6 +17,10 @@ function resultText(row: RowOf<'/api/manual-results'>) {
   if (row.convertedText) return `实测 ${row.valueText}，折算 ${row.convertedText} ${unitText(row.unit)}`.trim()
   return `${row.valueText} ${row.below && !row.value ? '' : unitText(row.unit)}`.trim()
 }
+const purpose = byReader(
+  '执法样品的结果登记后在此列出；监测站或检测机构的结果表可导入。',
+  '此处列出本单位的手工监测结果。',
+)
 </script>
 
 <template>
@@ -30,7 +35,7 @@ function resultText(row: RowOf<'/api/manual-results'>) {
       limitText: { label: '报告所列限值' },
       unit: { text: row => unitText(row.unit) },
     }"
-    :empty="{ title: '暂无手工监测结果', detail: '执法样品的结果登记后在此列出；监测站或检测机构的结果表可导入。' }">
+    :empty="{ title: '暂无手工监测结果', detail: purpose }">
     <template #above>
       <p class="hint note inset">按排放口在采样当天的限值判定，报告所列的限值仅用于核对。点击记录可查看判定依据。</p>
     </template>

@@ -55,7 +55,7 @@ defineExpose({
           <th scope="col">企业</th><th scope="col">排放口</th><th scope="col">状态 ↓</th>
           <th v-for="column in columns" :key="column.key" scope="col" class="number">{{ column.label }} <small>{{ column.unit }}</small></th>
           <th v-for="column in extraCols" :key="column.key" scope="col" class="number beside">{{ column.label }} <small>{{ column.unit }}</small></th>
-          <th scope="col">{{ curveOf }}<small>（加粗的因子）</small></th><th scope="col" class="number">时间</th>
+          <th scope="col"><span title="显示加粗因子的曲线">近 {{ curveOf }}趋势</span></th><th scope="col" class="number">时间</th>
         </tr>
       </thead>
       <tbody>

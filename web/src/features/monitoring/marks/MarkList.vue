@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import { get } from '@/api/client'
 import ListPage from '@/ui/ListPage.vue'
+import { byReader } from '@/ui/list/byReader'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
 import { stretchText } from '@/ui/format'
@@ -9,6 +10,10 @@ import { lengthText, levelWords } from './mark'
 
 const words = useLoad(() => get('/api/marks/words'))
 const kinds = computed(() => new Map((words.data.value ?? []).flatMap(one => one.kinds.map(kind => [kind.code, kind.name] as const))))
+const purpose = byReader(
+  '企业通过“标记填报”或自有系统标记工况和设备状态；按时且与数据相符的标记即时生效，逾期或与数据不符的标记在此审核。',
+  '停运、故障、校准等情况请在“标记填报”中按时标记；逾期或与数据不符的标记须经生态环境部门审核。',
+)
 </script>
 
 <template>
@@ -20,7 +25,7 @@ const kinds = computed(() => new Map((words.data.value ?? []).flatMap(one => one
       hours: { label: '时长', kind: 'text', text: row => lengthText(Math.round(Number(row.hours) * 60)) },
       late: { label: '时限' },
     }"
-    :empty="{ title: '暂无标记', detail: '企业通过“标记填报”或自有系统标记工况和设备状态；按时且与数据相符的标记即时生效，逾期或与数据不符的标记在此审核。' }">
+    :empty="{ title: '暂无标记', detail: purpose }">
     <template #more="{ filter }">
       <el-select v-model="filter.industry" clearable placeholder="全部行业" aria-label="行业">
         <el-option v-for="one in words.data.value ?? []" :key="one.code + one.name" :value="one.code" :label="one.name" />

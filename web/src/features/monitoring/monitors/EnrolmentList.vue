@@ -1,9 +1,16 @@
 <script setup lang="ts">
 import ListPage from '@/ui/ListPage.vue'
+import ListLead from '@/ui/list/ListLead.vue'
 </script>
 
 <template>
   <ListPage name="logger-enrolments" path="/api/logger-enrolments" :by-division="false" search-for="数采仪编号、MN、来源地址"
     :row-path="row => `/logger-enrolments/${row.id}`"
-    :empty="{ title: '暂无入网申请', detail: '2025 版的新数采仪无 MN，连接平台后在此等待审核。自带 MN 而未登记的数采仪在隔离区。' }" />
+    :empty="{ title: '暂无入网申请', detail: '企业新装的数采仪（HJ 212-2025）首次连接本平台时，自动在此申请入网；审核通过后，平台为其分配设备编号（MN）。' }">
+    <template #above="{ counts }">
+      <ListLead v-if="counts" :says="counts.waiting ? `${counts.waiting} 台数采仪等待入网审核。` : '暂无等待审核的数采仪。'">
+        已有设备编号的数采仪无需申请，请直接<RouterLink to="/monitors/new">登记数采仪</RouterLink>；未登记即上报的数据暂存在<RouterLink to="/quarantine">隔离区</RouterLink>。
+      </ListLead>
+    </template>
+  </ListPage>
 </template>

@@ -61,8 +61,8 @@ const openMarkDesk = () => router.push(`/marks/desk?outlet=${outlets.value[0]!.o
         <p v-else class="hint">未参与统计的{{ kinds.find(one => one.key === kind)?.word }}值</p>
       </section>
       <section v-if="session.may('readOrders')">
-        <h3>该时段</h3>
-        <p v-if="orderEvents.length === 0" class="hint">没有督办单</p>
+        <h3>相关督办</h3>
+        <p v-if="orderEvents.length === 0" class="hint">该时段无督办单</p>
         <ol>
           <li v-for="one in orderEvents" :key="one.word + one.order.id">
             {{ shortText(one.at) }} <span v-if="names.length > 1" class="muted">{{ nameOf(one.outlet.outletId) }}</span>

@@ -6,7 +6,7 @@ import { dayText, shortText, unitText } from '@/ui/format'
 import UnjudgedNote from '../unjudged/UnjudgedNote.vue'
 import RaiseClues from './RaiseClues.vue'
 import VerdictCard from './VerdictCard.vue'
-import { figure, listedValue, meanText, outcomeTabs, titleText, trusts } from './verdict'
+import { factorText, figure, limitText, listedValue, meanText, outcomeTabs, titleText, trusts } from './verdict'
 
 const session = useSession()
 </script>
@@ -14,14 +14,15 @@ const session = useSession()
 <template>
   <ListPage name="verdicts" path="/api/verdicts" :states="outcomeTabs" search-for="企业、排放口、因子" :selectable="session.may('checkOrders')"
     :initial="{ period: '', over: '', from: '', to: '' }" :row-path="row => `/verdicts/${row.id}`" :row-title="row => titleText(row)"
-    :shows="['enterpriseName', 'outcome', 'outletName', 'factorName', 'period', 'startAt', 'value', 'limit', 'unit', 'multiple', 'colour']"
+    :shows="['enterpriseName', 'outcome', 'factorName', 'outletName', 'period', 'startAt', 'value', 'limit', 'unit', 'multiple', 'colour']"
     :looks="{
+      factorName: { text: factorText },
       period: { text: meanText },
       startAt: { kind: 'text', minWidth: 140, text: row => (row.period === 'day' ? dayText(row.startAt) : shortText(row.startAt)) },
       value: { text: row => listedValue(row) },
-      limit: { text: row => row.limit },
+      limit: { text: limitText },
       unit: { text: row => unitText(row.unit) },
-      multiple: { text: row => row.multiple && figure(row.multiple) },
+      multiple: { text: row => (row.outcome === 'exceeded' && row.multiple ? figure(row.multiple) : null) },
       awaitsReview: { text: row => (row.awaitsReview && !row.supersededAt ? '待审核' : '不需要') },
       trust: { kind: 'state', words: { ...trusts, text: { ...trusts.text, word: '据原文或档案' } }, text: row => row.trust },
     }"

@@ -53,12 +53,23 @@ const figureNames: [kind: RegExp, value: string, limit: string][] = [
   [/:/, '累计次数', '达到即认定'],
 ]
 
+const figureNamesOf = (factor: string) => figureNames.find(([kind]) => kind.test(factor))
+
+/** The factor in a list. For a count or a sum it also says what was counted. */
+export function factorText({ factor, factorName }: Pick<VerdictRow, 'factor' | 'factorName'>) {
+  const counted = figureNamesOf(factor)?.[1]
+  return counted ? `${factorName}：${counted}` : factorName
+}
+
+/** The limit in a list. Some counts have no allowance. */
+export const limitText = (row: Pick<VerdictRow, 'factor' | 'limit'>) => (figureNamesOf(row.factor)?.[2] === '' ? '不适用' : row.limit)
+
 export interface Figure { name: string, text: string }
 
 /** The key figures at the top of a verdict and their ratio: the multiple over the limit, or the share of the allowance. */
 export function figuresOf(row: Pick<VerdictRow, 'factor' | 'value' | 'unit' | 'limit' | 'multiple'>): Figure[] {
   const unit = unitText(row.unit) || '无量纲'
-  const names = figureNames.find(([kind]) => kind.test(row.factor))
+  const names = figureNamesOf(row.factor)
   if (!names) return [
     { name: `数值（${unit}）`, text: figure(row.value) },
     { name: `限值（${unit}）`, text: row.limit ?? '无' },

@@ -36,6 +36,11 @@ async function resend(one: Channel) {
 }
 const quietText = (one: Channel) => (one.quietFrom ? `${one.quietFrom} 至 ${one.quietTo}` : '不设置')
 const targetText = (one: Channel) => (one.kind === 'email' ? `${one.settings.host}:${one.settings.port}` : one.settings.url || one.kindWord)
+function stateText(all: readonly Channel[]) {
+  const totalOf = (key: 'waiting' | 'dead') => all.reduce((sum, one) => sum + one[key], 0)
+  const [enabled, waiting, failed] = [all.filter(one => one.enabled).length, totalOf('waiting'), totalOf('dead')]
+  return `已启用 ${enabled} 个通道，${waiting ? `${waiting} 条消息待发` : '无待发消息'}，${failed ? `${failed} 条发送失败` : '无发送失败'}。`
+}
 const menu = useMenuChoices()
 </script>
 
@@ -46,6 +51,7 @@ const menu = useMenuChoices()
         <header class="card head page-head">
           <div>
             <PageTitle />
+            <p v-if="data.length" class="says">{{ stateText(data) }}</p>
             <p class="hint">站内待办之外的提醒由消息通道发送。外发消息仅包含类别、级别、编号和“请登录平台”，不含企业名称、数值和案情。</p>
           </div>
           <el-button v-if="menu.whole" type="primary" @click="editedChannel = 'new'">新增通道</el-button>
@@ -61,8 +67,8 @@ const menu = useMenuChoices()
                 <th scope="col">服务地址</th>
                 <th scope="col">密钥</th>
                 <th scope="col">静默时段</th>
-                <th scope="col">待发</th>
-                <th scope="col">失败</th>
+                <th scope="col" class="figure">待发</th>
+                <th scope="col" class="figure">失败</th>
                 <th scope="col">修改</th>
                 <th scope="col">操作</th>
               </tr>
@@ -105,6 +111,7 @@ const menu = useMenuChoices()
 </template>
 
 <style scoped>
+.says { margin: var(--gap-2) 0; font-size: 16px; font-weight: 600; }
 .rows th { white-space: nowrap; }
 .rows .figure { text-align: right; } .missing { max-width: 320px; margin: 2px 0 0; color: var(--overdue-text); font-size: 13px; }
 .target { max-width: 260px; overflow-wrap: anywhere; font-size: 13px; }

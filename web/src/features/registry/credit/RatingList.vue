@@ -1,11 +1,21 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import type { RowOf } from '@/api/served'
+import { useSession } from '@/frame/session'
 import RequestButton from '@/ui/RequestButton.vue'
 import ListPage from '@/ui/ListPage.vue'
-import { plainText, today } from '@/ui/format'
+import { byReader } from '@/ui/list/byReader'
+import { dayText, plainText, today } from '@/ui/format'
 
+const session = useSession()
 /** The latest year that has ended. */
 const lastYear = () => Number(today().slice(0, 4)) - 1
+const purpose = byReader(
+  '初评按处罚、超标和督办记录为重点排污单位计分；企业可提出异议，期满后公布。',
+  '生态环境部门每年按处罚、超标和督办记录计分。如有异议，请在截止日前提出；无异议的无需办理。',
+)
+// The time for objections begins only once the firm has been told.
+const objectionText = (row: RowOf<'/api/credit-ratings'>) => (row.withoutAccount && !row.toldOn ? row.objectionEnd : dayText(row.objectUntil))
 const firmsToNotify = ref<string[]>([])
 const addFirmsToNotify = (answer: unknown) => firmsToNotify.value.push(...(answer as { withoutAccount: string[] }).withoutAccount)
 </script>
@@ -13,7 +23,8 @@ const addFirmsToNotify = (answer: unknown) => firmsToNotify.value.push(...(answe
 <template>
   <ListPage name="credit" path="/api/credit-ratings" search-for="企业、异议、答复"
     :row-path="row => `/credit/${row.id}`" :shows="['enterpriseName', 'year', 'level', 'points', 'state', 'notice', 'objectUntil', 'publishedOn']"
-    :empty="{ title: '暂无信用评价', detail: '初评按处罚、超标和督办记录为重点排污单位计分；企业可提出异议，期满后公布。' }">
+    :looks="{ year: { text: row => `${row.year}年度` }, notice: { hidden: session.isFirm }, objectUntil: { text: objectionText } }"
+    :empty="{ title: '暂无信用评价', detail: purpose }">
     <template #actions="{ reload }">
       <RequestButton path="/api/credit-ratings" word="开展初评" permission="editSources" next="有账号的企业随即收到结果，异议期自今日起算；无账号的企业自书面告知之日起算。"
         :initial="() => ({ year: lastYear() })" @done="answer => { addFirmsToNotify(answer); reload() }" />

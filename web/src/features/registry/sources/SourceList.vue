@@ -25,7 +25,7 @@ const { industries } = useChoices()
 const list = ref<{ filter: { on?: string } }>()
 const asOfDay = computed(() => list.value?.filter.on)
 const choices = useMenuChoices()
-const outletColumns = computed(() => (choices.noLoggers ? [] : ['airOutlets', 'waterOutlets', 'monitors'] as const))
+const loggerColumns = computed(() => (choices.noLoggers ? [] : ['monitors'] as const))
 const creating = ref(false)
 // The industry tree is rendered only once somebody opens it, because GB/T 4754 has a thousand classes.
 const industriesOpened = ref(false)
@@ -44,7 +44,7 @@ function onCreated(id: string) {
 
 <template>
   <ListPage ref="list" name="sources" path="/api/sources" :states="states" search-for="名称片段、拼音首字母、信用代码、MN"
-    :shows="['name', 'condition', 'kindName', 'divisionName', 'industryName', ...outletColumns, 'risk', 'tags', 'creditCode']"
+    :shows="['name', 'condition', 'divisionName', 'industryName', 'risk', 'credit', 'tags', ...loggerColumns, 'permitNo', 'creditCode']"
     :looks="{
       industryName: { text: row => row.industryName || '未填' },
       airOutlets: { label: '废气口（个）' },
@@ -53,7 +53,7 @@ function onCreated(id: string) {
     }"
     :behind="['industry', 'medium', 'risk', 'credit', 'tag', 'on']" :row-path="row => `/sources/${row.id}${asOfDay ? `?on=${asOfDay}` : ''}`"
     :row-title="row => row.name"
-    :empty="{ title: '暂无企业', detail: '每家企业一份档案，点击名称打开。可逐家新增，也可从 Excel 表批量导入。' }">
+    :empty="{ title: '暂无企业', detail: `每家企业一份档案，点击名称打开。${session.may('keepSources') ? '可逐家新增，也可从 Excel 表批量导入。' : ''}` }">
     <template #filters="{ filter }">
       <el-select v-model="filter.kind" clearable placeholder="种类" aria-label="污染源种类" :options="kinds.data.value" :props="{ value: 'code', label: 'name' }" />
     </template>
