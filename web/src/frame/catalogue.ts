@@ -98,7 +98,7 @@ export const catalogue: Record<Group, Declared[]> = {
     declareFunction('检查清单', ['/checklists'], '检查表 检查单 检查要点 表单'),
   ],
   案件办理: [
-    declareFunction('在办案件', ['/cases /my-cases', '/spot-penalties /daily-fines', '/clocks'], '案件 行政处罚 处罚 立案 办案 简易程序 听证 告知 案件台账 按日计罚 询问笔录'),
+    declareFunction('在办案件', ['/cases /my-cases', '当场处罚和按日计罚 /spot-penalties /daily-fines', '/clocks'], '案件 行政处罚 处罚 立案 办案 简易程序 听证 告知 案件台账 询问笔录'),
     declareFunction('文书送达', ['/service /phone-services /announcements', '/paper-numbers'], '送达 送达回证 公告送达 文书 文号'),
     declareFunction('印章与签名', ['/stamp-requests /countersignatures /official-seals', '/signing-keys', '/signature'], '电子印章 用印 盖章 公章 签章 用印登记簿 手写签名 证书'),
     declareFunction('查封扣押', ['查封、保存和限产 /seizures /preservations /curbs', '/measures'], '配套办法 行政强制 查封到期 扣押到期 查封期限 解除查封'),

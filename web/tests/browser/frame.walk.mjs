@@ -112,7 +112,7 @@ async function listsShareAPage() {
   const entries = page.locator('.side-menu .entry')
   const faults = await entries.count() === 11 ? [] : [`the menu has ${await entries.count()} entries`]
   await entries.filter({ hasText: '案件办理' }).click()
-  await page.locator('.section-links').getByRole('link', { name: '当场处罚' }).click()
+  await page.locator('.section-links').getByRole('link', { name: '当场处罚和按日计罚' }).click()
   await page.locator('.further-lists').getByRole('link', { name: '按日连续处罚' }).click()
   await page.waitForURL(/\/daily-fines/)
   await entries.filter({ hasText: '整改复查' }).click()
