@@ -65,7 +65,8 @@ it('shows its leading rows below another list, whatever was searched in it last,
   const totals: number[] = []
   const summarize = () => show('/sources', false, { [summaryKey]: (count: number) => totals.push(count) })
   expect((await summarize()).text()).toMatch(/^苗头提醒查看全部 22 条.*清泉污水处理厂1,234.5连续上升/)
-  expect(['size', 'q'].map(name => asked.at(-1)!.searchParams.get(name))).toEqual(['3', null])
+  // The full list is still open, and its search may be sent at any moment.
+  expect(asked.filter(url => url.searchParams.get('size') === '3').map(url => url.searchParams.get('q'))).toEqual([null])
   total = 0
   expect((await summarize()).text()).toBe('')
   expect(totals).toEqual([22, 0])
