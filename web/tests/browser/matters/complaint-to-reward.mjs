@@ -49,7 +49,7 @@ const button = (page, name) => page.getByRole('button', { name, exact: true }).f
 
 async function toList(page) {
   await go(page, '/')
-  await click(page.locator('nav.side-menu').getByRole('menuitem', { name: /^信访/ }))
+  await click(page.locator('nav.side-menu').getByRole('link', { name: /^信访/ }))
   await page.waitForURL(/\/complaints/)
 }
 
