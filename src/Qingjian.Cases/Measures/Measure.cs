@@ -31,6 +31,9 @@ internal abstract class Measure : SubProcedure
     /// <summary>Whether the officers have a paper of the measure to serve.</summary>
     protected virtual bool HasUnservedPapers() => Unserved > 0;
 
+    /// <summary>When the unserved papers are due; null where the law sets no day. The term of the measure itself is no deadline for service.</summary>
+    protected abstract DateTimeOffset? FindServiceDue();
+
     /// <summary>Describes whether and when the measure was carried out, for the reviewer's checklist.</summary>
     protected (string, string?) DescribeExecution() => ("实施情况", InEffectAt is { } at ? $"已于{PaperWords.Of(at)}实施" : "尚未实施");
 
@@ -42,7 +45,7 @@ internal abstract class Measure : SubProcedure
             CaseNumber,
             state,
             path,
-            [.. HasUnservedPapers() ? entries.Prepend(EntryForOfficers("送达文书")) : entries]
+            [.. HasUnservedPapers() ? entries.Prepend(EntryForOfficers("送达文书") with { Due = FindServiceDue() }) : entries]
         )
         {
             Group = WorkGroup.Cases,

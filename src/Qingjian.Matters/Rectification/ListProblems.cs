@@ -68,7 +68,7 @@ internal static class ListProblems
         ["place"] = new("地点", 30),
         ["owner"] = new("责任单位", 21) { EmptyText = "未交办" },
         ["demand"] = new("整改要求", 40),
-        ["mendBy"] = new("整改期限") { EmptyText = "待办理", IsRunning = row => ProblemStateMachine.Open.Contains(row.State) },
+        ["mendBy"] = new("整改期限") { EmptyText = "未定", IsRunning = row => ProblemStateMachine.Open.Contains(row.State) },
         ["mending"] = new("整改情况", 40),
         ["closedBy"] = new("验收人", 10),
         ["closedAt"] = new("销号时间"),

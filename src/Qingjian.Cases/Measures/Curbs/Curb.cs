@@ -138,6 +138,9 @@ internal sealed class Curb : Restraint, IStateful<CurbState>, IHoldsFiles, IRest
     // The unserved papers of an ended order are void. Their number is kept in case the order is revived.
     protected override bool HasUnservedPapers() => State != CurbState.Ended && Unserved > 0;
 
+    // Only the order has a clock for its service, and no other clock runs until it is served.
+    protected override DateTimeOffset? FindServiceDue() => State == CurbState.Ordered ? DueAt : null;
+
     public string GetStateName() => $"{State}";
 
     public bool CanFall() => EndGround != CurbEndGround.Mistaken;

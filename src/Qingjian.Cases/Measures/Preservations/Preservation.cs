@@ -103,6 +103,10 @@ internal sealed class Preservation : Measure, IStateful<PreservationState>, IHol
             "超过期限未作出处理决定，先行登记保存措施已自动解除（生态环境行政处罚办法第三十三条），不能再办理。如仍需取证，请另行提请。"
         );
 
+    // The notice and its list are handed over when the things are counted on site. It is the only paper until the preservation ends.
+    protected override DateTimeOffset? FindServiceDue() =>
+        State is PreservationState.Kept or PreservationState.Unapproved && InEffectAt is { } at ? BeijingTime.EndOf(BeijingTime.DayOf(at)) : null;
+
     private IEnumerable<InboxEntry> InboxEntries() =>
         State switch
         {

@@ -125,7 +125,7 @@ internal sealed class Seizure : Restraint, IStateful<SeizureState>, IHoldsFiles
     public Discussion? Deliberation { get; set; }
 
     /// <summary>Beijing day on which the decision was made and handed to the party on site; null if the party was absent or the seizure was entered
-    /// later.</summary>
+    /// later, and once that service is recorded.</summary>
     public DateOnly? HandedOverOn { get; set; }
 
     /// <summary>The last day of the term without its extension, until the extension is served in time.</summary>
@@ -254,6 +254,13 @@ internal sealed class Seizure : Restraint, IStateful<SeizureState>, IHoldsFiles
         EndsOn = (await work.Clocks.FindRunning(Id, Term, work.Cancellation))!.DueOn;
         WarnOn = EndsOn?.AddDays(-law.On(work.Today).SeizureWarnDays);
     }
+
+    // A release has a clock for its service, an extension must arrive within the first term, and the decision is handed over on site (行政强制法 art 24).
+    protected override DateTimeOffset? FindServiceDue() =>
+        State == SeizureState.Released || Releases.Exists(part => part.ServedOn is null) ? DueAt
+        : ServeExtensionBy is { } lastDay ? BeijingTime.EndOf(lastDay)
+        : HandedOverOn is { } day && HoldingStates.Contains(State) && Unserved > Tests.Count ? BeijingTime.EndOf(day)
+        : null;
 
     private IEnumerable<InboxEntry> InboxEntries()
     {

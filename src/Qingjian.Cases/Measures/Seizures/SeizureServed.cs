@@ -22,6 +22,8 @@ internal sealed class SeizureServed(CaseServices services, MeasureLaw law) : Sub
     {
         procedure.RecordService(request.Paper);
         work.AddHistory($"《{request.Paper.Title}》已送达");
+        if (request.Paper is { Code: PaperCode.SeizureDecision, CorrectsId: null })
+            procedure.HandedOverOn = null;
         // Each release has its own service deadline.
         (await work.Clocks.FindRunning(procedure.Id, work.Cancellation))
             .FirstOrDefault(clock => clock.Key == Seizure.Service && clock.PaperId == request.Paper.Id)

@@ -24,6 +24,7 @@ internal static class ListCases
         string? ClockName,
         DateOnly? ClockDue,
         bool ClockProvisional,
+        bool ClockPaused,
         DateOnly? DecidedOn,
         DateTimeOffset CreatedAt,
         IReadOnlyList<string> Labels,
@@ -81,10 +82,12 @@ internal static class ListCases
         ["filedOn"] = new("立案日期") { SortsBy = "filed" },
         ["fine"] = new("罚款（元）", 15) { EmptyText = "未定" },
         ["clockDue"] = new("当前期限", row =>
-            row.ClockName is null ? null : $"{row.ClockName} {row.ClockDue:yyyy-MM-dd}{(row.ClockProvisional ? "（暂定）" : "")}"
+            row.ClockName is null ? null
+            : row.ClockPaused ? $"{row.ClockName} 已暂停"
+            : $"{row.ClockName} {row.ClockDue:yyyy-MM-dd}{(row.ClockProvisional ? "（暂定）" : "")}"
         )
         {
-            IsRunning = row => row.ClockDue is not null,
+            IsRunning = row => row.ClockDue is not null && !row.ClockPaused,
         },
         ["labels"] = new("标签", 19),
         ["decidedOn"] = new("决定日期") { EmptyText = "未决定", Hidden = true },
@@ -98,13 +101,14 @@ internal static class ListCases
     private static TabbedQuery<Case> QueryCases(MattersDb db, ListQuery query, CaseFilter filter) =>
         new(filter.BuildQuery(query, db), CaseFilter.Tabs, filter.Stage);
 
-    private static async Task<List<Row>> LoadRows(MattersDb db, InquiryLaw law, IReadOnlyList<Case> files, CancellationToken ct)
+    private static async Task<List<Row>> LoadRows(MattersDb db, InquiryLaw law, Clocks deadlines, IReadOnlyList<Case> files, CancellationToken ct)
     {
         var origins = law.Sources(db.Today).Sources.ToDictionary(each => each.Code, each => each.Name);
         var ids = files.Select(c => c.Id).ToList();
         // The party's times for a remedy stay open in most closed cases, and the list never shows them.
         var openClocks = db.Set<DeadlineInstance>().AsNoTracking().Where(d => d.DoneOn == null && !DeadlineInstance.Remedies.Contains(d.Key));
         var clocks = (await openClocks.Where(d => ids.Contains(d.OwnerId)).ToListAsync(ct)).ToLookup(d => d.OwnerId);
+        deadlines.BringUpToToday(clocks.SelectMany(own => own));
         var labels = (await db.Set<CaseLabelled>().AsNoTracking().Where(l => ids.Contains(l.CaseId)).ToListAsync(ct)).ToLookup(l => l.CaseId, l => l.Name);
         return
         [
@@ -127,6 +131,7 @@ internal static class ListCases
                     clock?.Name,
                     clock?.DueOn ?? clock?.NotBefore,
                     clock is { DueOn: null } or { Provisional: true },
+                    clock is not null && IsPaused(clock, db.Today),
                     c.Decision?.On,
                     c.CreatedAt,
                     [.. labels[c.Id].Order(StringComparer.Ordinal)],
@@ -136,6 +141,10 @@ internal static class ListCases
             }),
         ];
     }
+
+    // A pause that begins after the last day stops nothing.
+    private static bool IsPaused(DeadlineInstance clock, DateOnly today) =>
+        clock.Pauses.Exists(pause => pause.From <= today && !(pause.From > clock.UnshiftedOn) && !(pause.Until <= today));
 
     /// <summary>The clock that ends first among those the agency watches.</summary>
     public static DeadlineInstance? FindNearestClock(IEnumerable<DeadlineInstance> clocks, DateOnly today) =>

@@ -40,7 +40,7 @@ internal static class RecordPaper
     {
         var c = record.Content;
         yield return new Form([
-            new([new("检查时间", $"{FormatTime(record.StartedAt)} 至 {(record.EndedAt is { } end ? FormatTime(end) : "未结束")}")]),
+            new([new("检查时间", FormatTime(record.StartedAt) + (record.EndedAt is { } end ? $" 至 {FormatTime(end)}" : " 起，尚未结束"))]),
             new([new("检查地点", c.Place)], 2),
             .. BuildPartyRows(c)
                 .Select(row => row.Where(cell => cell.Value.Trim().Length > 0).ToList())
@@ -54,7 +54,8 @@ internal static class RecordPaper
             $"{FormatOptionalTime(c.CertificateShownAt)}，检查人出示执法证件；{FormatOptionalTime(c.RightsReadAt)}，告知被检查人申请回避、陈述申辩的权利和配合检查的义务。"
                 + $"{(c.PartyConfirmed == true ? "被检查人确认看过证件、听清权利义务。" : $"被检查人没有确认：{c.ConfirmationNote}")}"
         );
-        yield return Body(c.WithdrawalAsked ? $"被检查人申请回避：{c.WithdrawalNote}" : "被检查人未申请回避。");
+        if (c.WithdrawalAsked || (c.RightsReadAt ?? c.WithdrawalOfferedAt) is not null)
+            yield return Body(c.WithdrawalAsked ? $"被检查人申请回避：{c.WithdrawalNote}" : "被检查人未申请回避。");
         if (c.NoticeHandedAt is { } handed)
             yield return Body($"{FormatTime(handed)}，向现场负责人{c.SiteContact}当面送达《行政检查通知书》。");
     }

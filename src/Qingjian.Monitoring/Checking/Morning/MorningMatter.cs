@@ -1,6 +1,7 @@
 using Qingjian.Judgement.Patterns.Daily;
 using Qingjian.Judgement.Patterns.Scoring;
 using Qingjian.Monitoring.Checking.Checks;
+using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Monitoring.Checking.Morning;
 
@@ -10,7 +11,7 @@ namespace Qingjian.Monitoring.Checking.Morning;
 internal sealed record GatheredMatter(ScoredMatter Scored, List<CheckFinding> Findings, CheckFinding Leading)
 {
     public string Key => KeyOf(Leading.OutletId, Scored.Cause.Code);
-    public string Subject => Leading.Factor.Length == 0 ? $"{Leading.FactorName}：{Leading.Name}" : $"{Leading.FactorName}{Leading.Name}";
+    public string Subject => FindingTitle.Format(Leading.Factor.Length == 0 ? $"{Leading.FactorName}：" : Leading.FactorName, Leading.Name);
     public MorningQuestion? Question { get; init; }
     public IReadOnlyList<MorningCheck> Checks { get; init; } = [];
     public MorningNormal? Normal { get; init; }

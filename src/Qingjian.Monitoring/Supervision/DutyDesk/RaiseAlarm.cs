@@ -129,7 +129,11 @@ internal sealed class RaiseAlarm(
     {
         if (book.SupervisionOn(db.Today)?.FindTrigger(trigger) is not var (triggerRule, orderClass) || db.Now - until > options.Value.OrderWithin)
             return;
-        var title = SupervisionOrder.VerdictTriggers.Contains(trigger) || trigger == "trend" ? factor.Name + triggerRule.Name : triggerRule.Name;
+        // Factors that move together are answered like a constant value, but are none. The sentence of such a finding begins with its name.
+        var title =
+            SupervisionOrder.VerdictTriggers.Contains(trigger) || trigger == "trend" ? factor.Name + triggerRule.Name
+            : trigger == "constant_value" && factor.Code.Length == 0 && sentence.Split('：') is [var finding, _, ..] ? finding
+            : triggerRule.Name;
         var order = orderClass.NeedsAnswer ? DutyAlarm.OrderKey(trigger, factor.Code, BeijingTime.DayOf(since)) : "";
         var judgedAgain =
             kind == "verdict"
@@ -212,10 +216,13 @@ internal sealed class RaiseAlarm(
             open.Times++;
         open.AwaitedOrders =
             open.AwaitedOrders is { } awaited && cause.Order is { } order ? string.Join('\n', awaited.Split('\n').Append(order).Distinct()) : null;
-        open.Sentence = string.Join('\n', open.Sentence.Split('\n').Prepend(cause.Sentence).Distinct().Take(MaxSentences));
-        if (MessageLevel.Rank(cause.Colour) < MessageLevel.Rank(open.Colour))
-            return;
-        (open.Colour, open.Title, open.Factor, open.Path) = (cause.Colour, cause.Title, cause.Factor, cause.Path);
+        // The first sentence belongs to the cause that gives the title. The others follow it, the latest first.
+        var leads = MessageLevel.Rank(cause.Colour) >= MessageLevel.Rank(open.Colour);
+        var sentences = open.Sentence.Split('\n').ToList();
+        sentences.Insert(leads ? 0 : 1, cause.Sentence);
+        open.Sentence = string.Join('\n', sentences.Distinct().Take(MaxSentences));
+        if (leads)
+            (open.Colour, open.Title, open.Factor, open.Path) = (cause.Colour, cause.Title, cause.Factor, cause.Path);
     }
 }
 

@@ -105,7 +105,7 @@ internal static class CompareToday
                 latest.Select(row => row.EnterpriseId).Distinct().Count(),
                 latest.Max(row => row.At)?.AddHours(1),
                 [
-                    BuildCountMeasure("over", "高于限值小时数", "次", over, days, HoursOver.BuildFigure((int)over[today][^1], query)),
+                    BuildCountMeasure("over", "高于限值小时数", "小时", over, days, HoursOver.BuildFigure((int)over[today][^1], query)),
                     BuildOnlineMeasure(latest, [.. days.Select(day => UsualDay.CalculateArrivalRates(cellsByDay[day]))], BeijingTime.ClockOf(now), area),
                     BuildCountMeasure("issued", "下发督办", "件", issued, daysWithOrders, OrderMeasures.BuildFigure("issued", (int)issued[today][^1], query)),
                 ],

@@ -290,6 +290,13 @@ internal static class MeasureSteps
     public static async Task<string> Words(this CaseStory story, string code) =>
         Regex.Unescape(await story.Leader.GetStringAsync($"/api/papers/{await story.Paper(code)}"));
 
+    /// <summary>The last day that the officer's inbox gives for serving the papers of a measure; null if it gives none.</summary>
+    public static async Task<string?> LastDayToServe(this CaseStory story, Track measure)
+    {
+        var due = (await story.Officer.ListInboxSteps()).Single(one => one.Id() == measure.Id && one.Text("step") == "送达文书").GetProperty("dueAt");
+        return due.GetString() is null ? null : $"{BeijingTime.DayOf(due.GetDateTimeOffset().AddSeconds(-1)):yyyy-MM-dd}";
+    }
+
     /// <summary>The step for which an entity is in somebody's inbox; null when it is not there.</summary>
     public static async Task<string?> Step(this HttpClient who, string box, string id) =>
         (await who.ListInboxSteps(box)).Where(one => one.Id() == id).Select(one => one.Text("step")).FirstOrDefault();

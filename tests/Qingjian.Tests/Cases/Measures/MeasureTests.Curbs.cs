@@ -28,6 +28,7 @@ public sealed partial class MeasureTests
         (await story.Officer.GetFromJsonAsync<JsonArray>($"/api/approvals/{curb.Id}"))!.ShouldHaveSingleItem().Text("word").ShouldBe("责令限产停产");
         await story.Refused(story.Leader, "order-curb", asked, "curb-ordered", "已经");
         (await curb.Clock("limit_stop_serve")).Text("dueOn").ShouldBe("2026-11-03");
+        (await story.LastDayToServe(curb)).ShouldBe("2026-11-03");
         await story.Refused(story.Officer, "propose-closing", Performed, "track-open", "整治办法第十四条");
         await curb.Serve();
         (await curb.Clock("rectify_plan")).Text("dueOn").ShouldBe("2026-11-13");
@@ -100,6 +101,7 @@ public sealed partial class MeasureTests
         await limit.Serve();
         (await limit.Says("endsOn")).ShouldBe("2027-01-23", "a Saturday, and not moved");
         await limit.Act(story.Leader, "extend", Complex);
+        (await story.LastDayToServe(limit)).ShouldBeNull();
         await limit.Refused(story.Leader, "extend", Complex, "extended-once", "整治办法第十五条");
 
         var stop = await story.Begins(story.Leader, "order-curb", new { groundId = "stop-by-law", manner = "二号线停产" }, "curbs");

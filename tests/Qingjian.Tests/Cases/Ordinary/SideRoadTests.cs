@@ -58,6 +58,8 @@ public abstract class SideRoadTests(HostFixture host)
         );
         (await State(story)).ShouldBe("suspended");
         story.Day(9, 20);
+        var row = (await story.Leader.Read("/api/cases?size=200")).GetProperty("items").EnumerateArray().Single(one => one.Id() == story.Case);
+        (row.GetProperty("clockPaused").GetBoolean(), row.Text("clockDue")).ShouldBe((true, $"{(await story.Read(story.Leader))["clockDue"]}"));
         var resume = new { reason = "监测结论已出具", on = "2026-09-19" };
         await story.Refused(story.Leader, "resume", resume with { on = "2026-09-01" }, "event-day");
         using (var ahead = await story.Try(story.Leader, "resume", resume with { on = "2026-09-21" }))

@@ -1,18 +1,18 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { buttonOf, formPathOf } from '@/features/platform/workbench/rows'
+import { buttonOf, formPathOf, shortStepOf } from '@/features/platform/workbench/rows'
 import { plainText } from '../format'
 import { awaitedName, type RowStep } from './declared'
 
 /** The last cell of a row: the user's own step as a button, or who is awaited. */
 const props = defineProps<{ step?: RowStep, urgent: boolean }>()
 
-const awaitedText = computed(() => plainText([awaitedName(props.step!), props.step!.step].filter(Boolean).join('：')))
+const awaitedText = computed(() => plainText([awaitedName(props.step!), shortStepOf(props.step!)].filter(Boolean).join('：')))
 </script>
 
 <template>
   <RouterLink v-if="step?.mine" :to="formPathOf(step)" class="own-step" :class="{ urgent }" :title="step.step" @click.stop>{{ buttonOf(step) }}</RouterLink>
-  <span v-else class="hint">{{ step ? awaitedText : '无' }}</span>
+  <span v-else class="hint" :title="step?.step">{{ step ? awaitedText : '无' }}</span>
 </template>
 
 <style scoped>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { plainText } from '../format'
-import { leadIn } from '../progress'
+import { isRight, leadIn } from '../progress'
 import { useNow } from '../useNow'
 import { awaitedName, type RowStep } from './declared'
 
@@ -10,7 +10,8 @@ const props = defineProps<{ step?: RowStep }>()
 const now = useNow()
 const sentence = computed(() => {
   const { step } = props
-  return step && (step.mine || step.awaited.length > 0) && leadIn({ ...step, act: null, who: awaitedName(step) }, now.value) + step.step
+  if (!step || (!step.mine && step.awaited.length === 0)) return ''
+  return leadIn({ ...step, act: null, who: awaitedName(step), optional: isRight(step.step) }, now.value) + step.step
 })
 </script>
 

@@ -214,6 +214,19 @@ public sealed class SealCheckTests
         SealCheck.CheckLateInterviews(Record(Whole with { Interviews = [talk] }, Start.AddMinutes(119))).ShouldHaveSingleItem().Field.ShouldBe("interviews.0");
     }
 
+    [Fact]
+    public void A_draft_says_nothing_of_recusal_before_the_rights_are_told()
+    {
+        Texts(Whole).ShouldContain("被检查人未申请回避。");
+        Texts(Whole with { RightsReadAt = null, WithdrawalOfferedAt = null }).ShouldNotContain("被检查人未申请回避。");
+
+        static IEnumerable<string> Texts(RecordContent content) =>
+            RecordPaper
+                .Of(Record(content), "笔录", "市局", [], [], new Dictionary<string, byte[]>())
+                .Blocks.OfType<Qingjian.Platform.Documents.Papers.Paragraph>()
+                .Select(paragraph => paragraph.Text);
+    }
+
     [Theory]
     [InlineData(true, "吴某")]
     [InlineData(false, "甲")]

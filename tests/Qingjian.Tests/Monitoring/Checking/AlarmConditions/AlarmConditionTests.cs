@@ -225,6 +225,8 @@ public abstract class AlarmConditionTests(HostFixture host)
                 [("报警：颗粒物逼近限值", 8, $"/alarm-conditions/{id}")],
                 "the four steps and the four hours over the limit are one event, as grave as it got"
             );
+        var firstSentence = board[0].GetProperty("sentence").GetString()!.Split('\n')[0];
+        steps.EnumerateArray().ShouldContain(step => firstSentence.Contains(step.GetProperty("say").GetString()!), "the first sentence belongs to the title");
         var number = (await engineer.GetFromJsonAsync<JsonElement>($"/api/alarm-conditions/{id}")).GetProperty("condition").GetProperty("number").GetInt32();
         (
             await host.InScope(services =>

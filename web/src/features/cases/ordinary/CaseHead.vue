@@ -22,6 +22,7 @@ const pauses = computed(() => props.file.clocks.flatMap(one => {
   if (!pause) return []
   return [{ id: one.id, word: `${one.name}期限 ${dayText(pause.from)}起暂停${pause.until ? `，${dayText(pause.until)}恢复` : ''}`, why: pause.reason }]
 }))
+const isPaused = computed(() => pauses.value.some(pause => pause.id === clock.value?.id))
 const specialTrack = computed(() => props.file.tracks.filter(track => track.path.startsWith('/special-cases/')).pop())
 /** The current penalty, with a label for the stage that it has reached. */
 const penalty = computed(() => {
@@ -65,7 +66,7 @@ const penalty = computed(() => {
       <div v-if="file.clockName">
         <dt class="small-text">{{ file.clockName }}</dt>
         <dd>
-          <DeadlineTag :due="file.clockDue" :provisional="file.clockProvisional" :paused="pauses.some(pause => pause.id === clock?.id)"
+          <DeadlineTag :due="file.clockDue" :provisional="file.clockProvisional && !isPaused" :paused="isPaused"
             :why="clock ? whyOf(clock) : undefined" />
         </dd>
       </div>

@@ -74,7 +74,7 @@ const rareStages = stages.filter(one => rareStates.includes(one.key))
     <template #cell-clockDue="{ row }">
       <span class="clock">
         <span v-if="row.clockName" class="hint">{{ row.clockName }}</span>
-        <DeadlineTag v-if="row.clockDue" :due="row.clockDue" :provisional="row.clockProvisional" />
+        <DeadlineTag v-if="row.clockDue" :due="row.clockDue" :provisional="row.clockProvisional && !row.clockPaused" :paused="row.clockPaused" />
         <span v-else class="hint">无</span>
       </span>
     </template>

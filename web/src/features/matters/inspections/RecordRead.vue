@@ -28,6 +28,7 @@ import SealedSamples from '../samples/SealedSamples.vue'
 import PhotoOrFilm from './PhotoOrFilm.vue'
 import { contentOf, recordStates, roleWords, type RecordFileView } from './record'
 import UnfitInRecords from './UnfitInRecords.vue'
+import { rightsText, withdrawalText } from './toldText'
 
 /** The record as a paper, for reading, printing and proof. It can be corrected only by a separate amendment. */
 const props = defineProps<{ file: RecordFileView }>()
@@ -35,7 +36,6 @@ const emit = defineEmits<{ changed: [] }>()
 const isAmendOpen = ref(false)
 const c = computed(() => contentOf(props.file))
 const isBody = computed(() => c.value.partyForm !== 'naturalPerson')
-const confirmation = computed(() => (c.value.partyConfirmed ? '当事人已确认' : c.value.partyConfirmed === false ? `未确认：${c.value.confirmationNote}` : '未记录确认'))
 const answers = computed(() => props.file.checklist ? asked(props.file.checklist, c.value.answers).filter(one => one.answer?.answer) : [])
 const router = useRouter()
 const session = useSession()
@@ -94,14 +94,14 @@ function runAction(key: string) {
       <p v-if="file.state === 'draft'" class="hint said">笔录正在{{ file.onPhone ? '手机上' : '' }}制作，由{{ file.crew.map(one => one.name).join('、') }}填写。</p>
       <p v-if="file.discardReason" class="hint said">作废理由：{{ plainText(file.discardReason) }}</p>
       <FactList :facts="[
-        ['检查时间', file.endedAt ? stretchText(file.startedAt, file.endedAt) : `${shortText(file.startedAt)} 至 未结束`], ['地点', c.place],
+        ['检查时间', file.endedAt ? stretchText(file.startedAt, file.endedAt) : `${shortText(file.startedAt)} 起，尚未结束`], ['地点', c.place],
         ['检查人及证号', file.crew.map(one => `${one.name}（${one.certificate}）`).join('、')], ['被检查人', c.partyName],
         ['信用代码', isBody && (c.creditCode || '无')],
         [partyKinds[c.partyForm ?? 'legalPerson'].representative, isBody && (c.legalRepresentative || '未填写')],
         ['现场负责人', `${c.siteContact}${c.siteContactDuty ? `（${c.siteContactDuty}）` : ''}`],
         ['出示证件', c.certificateShownAt ? shortText(c.certificateShownAt) : '未记录'],
-        ['告知权利义务', `${c.rightsReadAt ? shortText(c.rightsReadAt) : '未记录'}，${confirmation}`],
-        ['回避', c.withdrawalAsked ? `当事人申请回避：${c.withdrawalNote}` : '当事人未申请回避'], ['任务', file.taskNumber, `/tasks/${file.taskId}`],
+        ['告知权利义务', rightsText(c)],
+        ['回避', withdrawalText(c)], ['任务', file.taskNumber, `/tasks/${file.taskId}`],
       ]" />
     </template>
     <template #section-facts>

@@ -21,6 +21,7 @@ import AlarmPictures from './AlarmPictures.vue'
 import DutyDesk from './DutyDesk.vue'
 import type { Alarm } from './duty'
 import { makeBell } from './sound'
+import { sentenceText } from '../verdicts/sentence'
 
 /** 值守: the open alarms, most severe first and then newest first. The person on duty acknowledges each with a note. */
 const session = useSession()
@@ -95,13 +96,14 @@ function onDone() {
                 :aria-label="`选择 ${alarm.enterpriseName} ${alarm.title}`">
               <button type="button" class="row" :aria-expanded="expandedId === alarm.id" @click="expandedId = expandedId === alarm.id ? '' : alarm.id">
                 <StateTag v-bind="colours[alarm.colour] ?? { word: '一般' }" />
-                <b>{{ plainText(alarm.title) }}{{ alarm.times > 1 ? ` ${alarm.times}次` : '' }}</b><span class="who">{{ plainText(alarm.enterpriseName) }}</span>
+                <b>{{ plainText(alarm.title) }}{{ alarm.times > 1 ? `等 ${alarm.times} 条报警` : '' }}</b>
+                <span class="who">{{ plainText(alarm.enterpriseName) }}</span>
                 <StateTag v-if="alarm.toldAt" word="已催办" tone="near" />
                 <span class="when">{{ spanText(clock - toMillis(alarm.at)) }}前</span>
-                <span v-if="expandedId !== alarm.id" class="gist">{{ plainText(alarm.sentence.split('\n')[0]!) }}</span>
+                <span v-if="expandedId !== alarm.id" class="gist">{{ sentenceText(alarm.sentence.split('\n')[0]!) }}</span>
               </button>
               <div v-if="expandedId === alarm.id" class="more">
-                <p v-for="line in alarm.sentence.split('\n')" :key="line">{{ plainText(line) }}</p>
+                <p v-for="line in alarm.sentence.split('\n')" :key="line">{{ sentenceText(line) }}</p>
                 <AlarmPictures :alarm="alarm.id" />
                 <OutletVideo :outlet="alarm.outletId" />
                 <p class="hint">{{ shortText(alarm.at) }} · 报警{{ alarm.position }} · <RouterLink :to="alarm.path">查看详情</RouterLink></p>
@@ -117,7 +119,7 @@ function onDone() {
     <RequestForm v-model:open="open" path="/api/duty/alarms/acknowledge" verb="记录处置" :send="send"
       :title="formAlarms.length > 1 ? `处置 ${formAlarms.length} 条报警` : `处置报警：${plainText(formAlarms[0]?.title ?? '')}`" @done="onDone">
       <template #above>
-        <p v-for="one in formAlarms.slice(0, 6)" :key="one.id">{{ plainText(one.enterpriseName) }}：{{ plainText(one.sentence.split('\n')[0]!) }}</p>
+        <p v-for="one in formAlarms.slice(0, 6)" :key="one.id">{{ plainText(one.enterpriseName) }}：{{ sentenceText(one.sentence.split('\n')[0]!) }}</p>
         <p v-if="formAlarms.length > 6" class="hint">另有 {{ formAlarms.length - 6 }} 条</p>
       </template>
       <template #default="{ values }">

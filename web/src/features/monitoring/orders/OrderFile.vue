@@ -20,6 +20,7 @@ import { dueText, plainText, shortText, stretchText, toMillis, unitText } from '
 import OrderActs from './OrderActs.vue'
 import OrderAnswers from './OrderAnswers.vue'
 import { isWaiting, orderStates } from './order'
+import { sentenceText } from '../verdicts/sentence'
 
 const router = useRouter()
 const page = usePage(() => load.data.value?.number)
@@ -87,7 +88,7 @@ function runAction(key: string) {
           <StateTag v-if="data.goesOn && (isWaiting(data.state) || data.state === 'answered' || data.state === 'reminded')" word="持续中" tone="bad" />
         </template>
         <template #section-facts>
-          <p class="summary">{{ plainText(data.summary) }}</p>
+          <p class="summary">{{ sentenceText(data.summary) }}</p>
           <CurveBeside v-if="data.factor" :outlet="data.outletId" :factor="data.factor" :from="toMillis(data.fromAt)" :until="toMillis(data.toAt)" />
           <FactList :facts="[
             ['企业', data.enterpriseName, `/sources/${data.enterpriseId}`], ['排放口', data.outletName, `/outlets/${data.outletId}/verdicts`],
@@ -105,8 +106,8 @@ function runAction(key: string) {
           <p v-if="data.importedFileIds.length">数据来自导入的文件，原件已存证：<FileLinks :ids="data.importedFileIds" /></p>
           <ul class="rows">
             <li v-for="one in data.occurrences" :key="one.verdictId" :class="{ gone: one.withdrawn }">
-              <RouterLink v-if="data.ofVerdicts" :to="`/verdicts/${one.verdictId}`">{{ plainText(one.sentence) }}</RouterLink>
-              <span v-else>{{ plainText(one.sentence) }}</span>
+              <RouterLink v-if="data.ofVerdicts" :to="`/verdicts/${one.verdictId}`">{{ sentenceText(one.sentence) }}</RouterLink>
+              <span v-else>{{ sentenceText(one.sentence) }}</span>
               <p v-if="one.withdrawn" class="hint">重新判定后不再成立：{{ plainText(one.withdrawn) }}</p>
             </li>
           </ul>

@@ -18,7 +18,8 @@ function compareWithUsual(one: Measure): { word: string, tone: 'good' | 'near' |
   if (one.key === 'online') {
     const missing = one.behind.value ?? 0
     if (usual && one.now < usual.low) return { word: `低于平日，${missing} 个排放口缺失`, tone: 'near' }
-    return missing ? { word: `${missing} 个排放口缺失`, tone: 'near' } : { word: '全部到达', tone: 'good' }
+    // The line ends with the last hour whose values are due. Loggers may have gone offline since.
+    return missing ? { word: `${missing} 个排放口缺失`, tone: 'near' } : { word: `截至 ${one.line.length} 时的数据已到齐`, tone: 'good' }
   }
   if (!usual) return { word: '平日暂无数据', tone: 'plain' }
   if (one.now > usual.high) return { word: `比平日多 ${numberText(one.now - usual.high)}`, tone: 'bad' }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { aboutOf, clockOf, gather, headlineOf, headOf, leadOf, single, type Item } from './rows'
+import { aboutOf, clockOf, gather, headlineOf, headOf, leadOf, shortStepOf, single, type Item } from './rows'
 
 const how = { now: Date.parse('2026-12-18T09:00:00+08:00'), today: '2026-12-18' }
 const task = (id: string, more: Partial<Item>): Item => ({
@@ -47,4 +47,15 @@ it('gives each site of today a row, and keeps visits of later days in one', () =
 
 it('states the count of the server, however many rows are loaded', () => {
   expect(headlineOf(1400, [], [task('1', { group: 'verify', dueAt: null })], how)).toBe('共 1400 件待办')
+})
+
+it('a right that may be left unused is not listed among the duties', () => {
+  const sections = gather([task('1', { type: 'credit-rating', group: 'other', step: '提出异议' })], how)
+  expect(sections.map(section => section.title)).toEqual(['可选事项'])
+  expect(sections[0]!.rows[0]!.about).toMatch(/^可在.+前提出异议，无异议则无需办理/)
+})
+
+it('a narrow cell names the leading act of a step', () => {
+  const steps = ['调查取证、提交调查报告', '登记原案卷的证据、依据和裁量', '决定解除、延长或维持', '期满后作出决定', '执行、结案']
+  expect(steps.map(step => shortStepOf({ step }))).toEqual(['调查取证', '登记原案卷', '作出决定', '期满后作出决定', '执行、结案'])
 })

@@ -2,6 +2,7 @@ import type { Schemas } from '@/api/served'
 import { shortName } from '@/features/monitoring/latest/latest'
 import { readClock } from '@/ui/clock'
 import { dateText, dayText, plainText, spanText, toMillis } from '@/ui/format'
+import { isRight } from '@/ui/progress'
 
 export type Item = Schemas['InboxItem']
 
@@ -48,7 +49,9 @@ export function headOf(item: Item) {
 /** The last day of the step, the origin, the sender and the item's number. */
 export function aboutOf(item: Item) {
   const tag = item.tag && !item.from.includes(item.tag) && !item.matter?.includes(item.tag) ? item.tag : ''
-  const parts = [item.dueAt && `期限${dayText(toMillis(item.dueAt) - 1)}`, tag, item.from, numberedTitle.exec(item.title)?.[1]]
+  const lastDay = item.dueAt && dayText(toMillis(item.dueAt) - 1)
+  const limit = isRight(item.step) ? `可${lastDay ? `在${lastDay}前` : ''}${item.step}，无异议则无需办理` : lastDay && `期限${lastDay}`
+  const parts = [limit, tag, item.from, numberedTitle.exec(item.title)?.[1]]
   return plainText(parts.filter(part => part && part !== item.matter).join(' · '))
 }
 
@@ -86,11 +89,16 @@ export function errandOf({ step, group }: Pick<Item, 'step' | 'group'>) {
 
 const buttons: Record<string, string> = {
   到达现场: '查前准备', 完成笔录并反馈: '提交反馈', 重新检查或补充反馈: '补充反馈', 作出非现场检查结论: '作出结论', 制作并送达事先告知书: '事先告知',
+  '登记原案卷的证据、依据和裁量': '登记原案卷', '决定解除、延长或维持': '作出决定', '解除场所、设施的查封': '解除查封',
 }
 export function buttonOf(item: Pick<Item, 'step'>) {
   const word = buttons[item.step] ?? item.step.replace(/^期满后/, '').split(/[、（]/)[0]!
   return word.length > 0 && word.length <= 6 ? word : '去办理'
 }
+
+/** The leading act of a step, for a narrow cell. A step that waits for the end of a period keeps its whole name. */
+export const shortStepOf = (item: Pick<Item, 'step'>) =>
+  (item.step.length <= 6 || item.step.startsWith('期满后') || buttonOf(item) === '去办理' ? item.step : buttonOf(item))
 
 export function tally(names: string[], unit: string) {
   const counts = new Map<string, number>()
@@ -184,12 +192,13 @@ function bundle(items: readonly Item[], { now, today, visits }: Days): Row[] {
 
 /** Groups the to-dos into outside and office work, keeping their order, and folds what is not counted. Every item is in exactly one row. */
 export function gather(items: readonly Item[], days: Days, coming: readonly Item[] = []): Section[] {
-  const own = items.filter(item => !item.ofAnotherPost)
+  const own = items.filter(item => !item.ofAnotherPost && !isRight(item.step))
   const [outside, inside, later] = [own.filter(errandOf), own.filter(item => !errandOf(item)), coming.filter(item => !isUpkeep(item))]
   const section = (title: string, some: Item[]) => (some.length ? [{ title, count: some.length, rows: bundle(some, days) }] : [])
   return [
     ...section('外出办理', outside),
     ...section(outside.length ? '局内办理' : '待您办理', inside),
+    ...plainSection('可选事项', items.filter(item => !item.ofAnotherPost && isRight(item.step))),
     ...plainSection('未到办理时间', later, 'start', later[0] && `最近一件：${whoseOf(later[0])}，${dayText(later[0].arrivedAt)}起办理`),
     ...plainSection(OF_OTHERS, items.filter(item => item.ofAnotherPost), undefined, '不计入待办，您也可以办理'),
   ]
