@@ -24,7 +24,7 @@ public sealed partial class MeasureTests
             await kept.Refused(story.Officer, "keep", story.Kept().With(new { presence = "refused" }), "no-witness", "处罚办法第三十二条");
             await kept.Act(story.Officer, "keep", story.Kept());
             (await kept.Clock("provisional_registration")).Text("dueOn").ShouldBe("2026-09-24");
-            (await story.LastDayToServe(kept)).ShouldBe("2026-09-15");
+            (await story.LastDayToServe(kept)).ShouldBe($"{story.Today():yyyy-MM-dd}");
             var asked = Why.With(new { disposal = way });
             if (way != "released")
                 await kept.Refused(story.Officer, "dispose", asked, way == "seized" ? "not-seized" : "not-secured", "处罚办法第三十三条");

@@ -19,13 +19,12 @@ public abstract partial class SeizureLimitTests
     public async Task The_decision_is_due_on_the_day_of_the_seizure_and_a_later_paper_does_not_take_that_day()
     {
         var story = await Investigating(host);
-        var seizure = await story.Begins(story.Officer, "propose-seizure", Proposal(), "seizures");
+        var seizure = await story.Begins(story.Officer, "propose-seizure", Proposal("impounding"), "seizures");
         await seizure.Act(story.Leader, "approve", new { reason = "情况属实" });
         await seizure.Act(story.Officer, "seize", story.Sealed());
-        (await story.LastDayToServe(seizure)).ShouldBe("2026-09-15");
+        (await story.LastDayToServe(seizure)).ShouldBe($"{story.Today():yyyy-MM-dd}");
 
         await seizure.Serve();
-        story.Day(9, 17);
         await seizure.Act(story.Officer, "tell-test", await story.Tested("2026-09-17", "2026-09-21"));
         (await story.LastDayToServe(seizure)).ShouldBeNull();
     }

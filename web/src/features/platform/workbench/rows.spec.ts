@@ -42,7 +42,7 @@ it('gives each site of today a row, and keeps visits of later days in one', () =
   const items = ['2', '3', '4'].map(id => task(id, { step: '到达现场', group: 'visit' }))
   const days = { ...how, visits: new Map([['2', '2026-12-18'], ['3', '2027-02-26'], ['4', '2027-01-05']]) }
   expect(gather(items, days)[0]!.rows.map(row => [row.items.length, row.on])).toEqual([[1, '2026-12-18'], [2, '2027-01-05']])
-  expect(headlineOf(3, [], items, days)).toBe('今日有 1 处现场')
+  expect(headlineOf(3, [], items, days)).toBe('今日有 1 处现场待检查')
 })
 
 it('states the count of the server, however many rows are loaded', () => {
