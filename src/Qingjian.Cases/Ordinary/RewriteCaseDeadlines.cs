@@ -1,8 +1,11 @@
+using Qingjian.Cases.Measures.Curbs;
+using Qingjian.Cases.Measures.Preservations;
+using Qingjian.Cases.Measures.Seizures;
 using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.Ordinary;
 
-/// <summary>Earlier builds kept the party's last day as that of the case, and gave open cases other inbox items.</summary>
+/// <summary>Earlier builds kept the party's last day as that of the case, and gave open cases and unserved measures other inbox items.</summary>
 internal sealed class RewriteCaseDeadlines(MattersDb db, Workflow<Case> workflow) : IDataMigration
 {
     public async Task<bool> Run(CancellationToken ct)
@@ -17,6 +20,9 @@ internal sealed class RewriteCaseDeadlines(MattersDb db, Workflow<Case> workflow
             ct
         );
         await OutdatedInboxEntries.Rewrite<Case>(db, caseFile => caseFile.State != CaseState.Closed, ct);
+        await OutdatedInboxEntries.Rewrite<Seizure>(db, measure => measure.Unserved > 0, ct);
+        await OutdatedInboxEntries.Rewrite<Curb>(db, measure => measure.Unserved > 0, ct);
+        await OutdatedInboxEntries.Rewrite<Preservation>(db, measure => measure.Unserved > 0, ct);
         return finished;
     }
 }
