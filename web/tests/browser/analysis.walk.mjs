@@ -46,7 +46,7 @@ async function run() {
   await page.getByText('永安路夜市').first().waitFor()
   await visit(page, '/boards/yearly')
   await page.getByRole('heading', { name: '执法工作年报' }).waitFor()
-  if ((await page.innerText('main')).split('不算作0').length > 2) faults.push('the note on incomplete records is repeated')
+  if ((await page.innerText('main')).split('不按0计').length > 2) faults.push('the note on incomplete records is repeated')
   await page.getByRole('navigation', { name: '统计视图' }).getByRole('link', { name: '自助分析' }).click()
   await pick(page, '数据', '信访举报')
   await page.getByRole('radiogroup', { name: '比较' }).getByText('上期').click()

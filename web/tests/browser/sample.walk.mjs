@@ -55,7 +55,7 @@ async function visitAndSeal() {
   await takeSample()
   await phone.tap('现场情况和结论')
   await phone.picture('sample-conclusion')
-  await phone.tap('待监测结果，读全文')
+  await phone.tap('待监测结果，阅读全文')
   const text = await page.locator('article').innerText()
   for (const words of ['待监测结果确定', '样品编号W270105-01', '吸收瓶', '王川（环保负责人）在场', '背景值 25']) expect(text).toContain(words)
   expect(text).not.toContain('未发现违法行为')

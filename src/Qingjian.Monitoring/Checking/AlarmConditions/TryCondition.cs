@@ -63,7 +63,7 @@ internal static class TryCondition
             return Refusal.OfField(
                 "try-from",
                 "from",
-                $"条件用到的{ReadSource.DescribeKind(GatherFeed.KindOf(shortest))}自{earliest:yyyy年M月d日}起生效，请选择该日或以后的日期。"
+                $"条件用到的{ReadSource.DescribeKind(GatherFeed.KindOf(shortest))}自{earliest:yyyy年M月d日}起才有记录，请选择该日或以后的日期。"
             );
         var trial = new ConditionTrial(NewId.Make(), db.Caller, request.Scope, request.Rule, from, now);
         await trials.Enqueue(trial, ct);

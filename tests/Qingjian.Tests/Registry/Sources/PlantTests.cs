@@ -153,7 +153,7 @@ public abstract class PlantTests(HostFixture host)
         var rows = outlets.GetProperty("rows");
         rows[0].Each("faults", "message").Single().ShouldMatch("请填写其中之一：.*火电-燃煤锅炉.现有.");
         rows[0].Each("notes", "message").ShouldBeEmpty();
-        rows[1].Each("faults", "message").Single().ShouldContain("请填“现有”");
+        rows[1].Each("faults", "message").Single().ShouldContain("请填写“现有”");
         (await engineer.TakeIn(outlets)).GetProperty("taken").GetInt32().ShouldBe(2);
 
         var loggers = await Lists.AsPage(

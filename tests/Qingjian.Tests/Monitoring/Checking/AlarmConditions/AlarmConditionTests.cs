@@ -333,7 +333,7 @@ public abstract class AlarmConditionTests(HostFixture host)
                 from = "2026-01-01",
             }
         );
-        (await tooEarly.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("title").GetString()!.ShouldContain("实时值从2026年5月22日起才有");
+        (await tooEarly.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("title").GetString()!.ShouldContain("实时值自2026年5月22日起才有记录");
         (await engineer.GetFromJsonAsync<JsonElement>("/api/alarm-conditions/choices"))
             .GetProperty("daysKept")
             .GetProperty("realtime")
