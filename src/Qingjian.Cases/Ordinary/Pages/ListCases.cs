@@ -81,14 +81,9 @@ internal static class ListCases
         ["foundOn"] = new("发现日期"),
         ["filedOn"] = new("立案日期") { SortsBy = "filed" },
         ["fine"] = new("罚款（元）", 15) { EmptyText = "未定" },
-        ["clockDue"] = new("当前期限", row =>
-            row.ClockName is null ? null
+        ["clockDue"] = new("当前期限", row => row.ClockName is null ? null
             : row.ClockPaused ? $"{row.ClockName} 已暂停"
-            : $"{row.ClockName} {row.ClockDue:yyyy-MM-dd}{(row.ClockProvisional ? "（暂定）" : "")}"
-        )
-        {
-            IsRunning = row => row.ClockDue is not null && !row.ClockPaused,
-        },
+            : $"{row.ClockName} {row.ClockDue:yyyy-MM-dd}{(row.ClockProvisional ? "（暂定）" : "")}") { IsRunning = row => row.ClockDue is not null && !row.ClockPaused },
         ["labels"] = new("标签", 19),
         ["decidedOn"] = new("决定日期") { EmptyText = "未决定", Hidden = true },
         ["importedOn"] = new("历史导入") { Hidden = true },
