@@ -184,7 +184,7 @@ public abstract class TemplateServiceTests(HostFixture host) : MessageScenes(hos
 
     [Theory]
     [InlineData("AliyunSms", 200, """{"Code":"isv.AMOUNT_NOT_ENOUGH","Message":"账户余额不足"}""", "dead", "余额不足")]
-    [InlineData("AliyunSms", 200, """{"Code":"isv.BUSINESS_LIMIT_CONTROL","Message":"触发小时级流控Permits:5"}""", "retrying", "过于频繁")]
+    [InlineData("AliyunSms", 200, """{"Code":"isv.BUSINESS_LIMIT_CONTROL","Message":"触发小时级流控Permits:5"}""", "retrying", "向该号码发送")]
     [InlineData("AliyunSms", 200, """{"Code":"isv.SOMETHING_NEW","Message":"新的原因"}""", "dead", "新的原因")]
     [InlineData("AliyunSms", 400, """{"Code":"Throttling.User","Message":"Request was denied due to user flow control."}""", "retrying", "过于频繁")]
     [InlineData("AliyunSms", 404, """{"Code":"InvalidAccessKeyId.NotFound","Message":"Specified access key is not found."}""", "dead", "AccessKey 不存在")]
