@@ -90,7 +90,8 @@ it('shows no list that the post may not open', () => {
 })
 
 it.each([
-  ['一企一档', '/sources'], ['污染源', '/sources'], ['投诉', '/complaints'], ['正面清单', '/listings'], ['交办问题', '/problems'], ['信用报送和修复', '/credit-batches'], ['三监联动', '/linkage'],
+  ['一企一档', '/sources'], ['污染源', '/sources'], ['投诉', '/complaints'], ['正面清单', '/listings'],
+  ['交办问题', '/problems'], ['信用报送和修复', '/credit-batches'], ['三监联动', '/linkage'],
   ['执法台账', '/analysis'], ['案卷评查', '/file-reviews'], ['查封扣押', '/seizures'],
   ['按日计罚', '/spot-penalties'],
   ['年度检查计划', '/year-plans'], ['行政处罚', '/cases'], ['在线监控', '/readings/latest'], ['黄红牌', '/cards'],
