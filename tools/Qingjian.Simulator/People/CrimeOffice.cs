@@ -119,8 +119,8 @@ internal sealed class CrimeOffice(Func<string, CancellationToken, Task<Person>> 
         await EnterOnPlatform(transfer, ct);
     }
 
-    private Task EnterOnPlatform(string transfer, CancellationToken ct) =>
-        officer.Take(transfer, "enter", new { entry = $"演衔接{clock.GetUtcNow():yyyyMMdd}01" }, ct);
+    private async Task EnterOnPlatform(string transfer, CancellationToken ct) =>
+        await officer.Take(transfer, "enter", new { entry = $"演衔接{clock.GetUtcNow():yyyyMMdd}01" }, ct);
 
     private static async Task<object> Ticks(Person approver, string id, CancellationToken ct) =>
         (await approver.Rows($"api/approvals/{id}/approve", ct)).ConvertAll(item => new

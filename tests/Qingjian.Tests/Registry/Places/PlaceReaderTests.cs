@@ -44,7 +44,7 @@ public sealed class PlaceReaderTests
     [InlineData("朝阳县", "11", "朝阳市朝阳县不在")]
     [InlineData("西安市商州区", "61", "西安市没有“商州区”")]
     [InlineData("商洛市商周区", "6110", "商洛市没有“商周区”")]
-    [InlineData("商州大道", "6110", "没有“商州大道”")]
+    [InlineData("商州大道", "6110", "未找到行政区划“商州大道”")]
     [InlineData("洛南县", "611002", "不在您的管辖范围内")]
     public void A_namesake_and_a_slip_are_never_taken(string typed, string scope, string words)
     {
