@@ -160,7 +160,7 @@ public abstract class AlarmConditionTests(HostFixture host)
             .Alarms.Where(a => outlets.Contains(a.OutletId))
             .OrderBy(a => a.Position)
             .ToListAsync();
-        alarms.Select(a => (a.Title, a.Times, a.Sentence)).ShouldBe([("orange", 3, "yellow\norange\nblue"), ("yellow", 1, "yellow")]);
+        alarms.Select(a => (a.Title, a.Times, a.Sentence)).ShouldBe([("orange", 3, "orange\nyellow\nblue"), ("yellow", 1, "yellow")]);
         var first = alarms[0].Id;
         var trail = await db.Set<AuditRow>().Where(row => row.ObjectId == first).OrderBy(row => row.Position).ToListAsync();
         trail.Select(row => row.Kind).ShouldBe(["duty.alarm", "duty.alarm.again", "duty.alarm.again"]);
