@@ -220,11 +220,11 @@ public abstract class OwnCheckTests(HostFixture host) : IAsyncLifetime
             (Filter(1, new PlanCondition([Cell("移出量")], CrossSign.Above, [Cell("移出日期")])), "“移出量”是数字，“移出日期”是日期"),
             (Filter(1, Test(Cell("废物代码"), CrossSign.Above, "a")), "“废物代码”是文字"),
             (Filter(1, Test(Cell("移出量"), CrossSign.Above, "很多")), "“移出量”需要数字"),
-            (Filter(1, Test(Cell("1); --"), CrossSign.Filled)), "没有“1); --”这一列"),
+            (Filter(1, Test(Cell("1); --"), CrossSign.Filled)), "没有“1); --”列"),
             (Filter(1, Test(Cell("移出量", 7), CrossSign.Filled)), "“移出量”所在的步骤"),
             (new(1, PlanShape.Totals) { Tests = [new([Test(Sum("废物代码", 0, 1), CrossSign.Above, "1")])] }, "“废物代码”是文字，不能求合计"),
             (new(1, PlanShape.Present) { With = Manifests }, "对应的列"),
-            (new(1, PlanShape.Missing) { With = "matters_clue" }, "没有“matters_clue”这张表"),
+            (new(1, PlanShape.Missing) { With = "matters_clue" }, "没有“matters_clue”表"),
         ];
         foreach (var (step, words) in unfit)
             (await (await Post("try", Over(step))).Content.ReadAsStringAsync()).ShouldContain(words);

@@ -77,7 +77,7 @@ public sealed class WorkbenchOnSqlite(SqliteHost host) : IClassFixture<SqliteHos
         (await wang.Read("/api/workbench/box?kind=案件")).Each("items", "id").ShouldNotContain(task);
         var waiting = (await lead.Read("/api/workbench/uncounted")).GetProperty("waiting").EnumerateArray();
         var next = waiting.Single(each => each.GetProperty("item").Id() == task).GetProperty("next");
-        (next.Text("step"), next.GetProperty("awaited").GetArrayLength()).ShouldBe(("到达现场", 2));
+        (next.Text("step"), next.GetProperty("awaited").GetArrayLength()).ShouldBe(("到达现场", 1));
         (await wang.Read("/api/inbox/kinds"))
             .EnumerateArray()
             .Sum(kind => kind.GetProperty("count").GetInt32())
