@@ -2,8 +2,8 @@
 import axe from 'axe-core'
 import { handsOn } from './field/phone.mjs'
 import { press } from './hands.mjs'
-import { base, openWindow, settled, signIn, visit } from './house.mjs'
-import { ask, walk } from './stations.mjs'
+import { asPages, base, openWindow, settled, signIn, visit } from './house.mjs'
+import { walk } from './stations.mjs'
 
 const PHONE = { width: 390, height: 844 }
 
@@ -28,6 +28,14 @@ const checks = (name, run, options) => walk(`accessible: ${name}`, async () => {
   return [...faults, ...further ?? []]
 })
 
+/** The city starts without any file. Answers the address of the new one. */
+async function reportEmergency(page, title) {
+  const data = { title, level: 'general', happenedAt: new Date(Date.now() - 600_000).toISOString(), matter: '柴油入河', division: '611002' }
+  const answer = await page.request.post(`${base}/api/emergencies`, { headers: asPages, data })
+  if (!answer.ok()) throw new Error(await answer.text())
+  return `/emergencies/${(await answer.json()).id}`
+}
+
 checks('the sign-in, the frame, search and all functions', async (page, check) => {
   await page.goto(`${base}/sign-in`)
   await page.waitForSelector('#account')
@@ -47,11 +55,14 @@ checks('the sign-in, the frame, search and all functions', async (page, check) =
 })
 
 checks('a list, and the file that its row opens', async (page, check) => {
-  await signIn(page, 'zhidui')
-  await visit(page, '/tasks?state=all')
+  await signIn(page, 'jianguan')
+  await visit(page, '/sources')
   await page.waitForSelector('.el-pagination__sizes')
   await check('list')
-  await visit(page, '/inspections')
+  await reportEmergency(page, '油罐车侧翻')
+  await visit(page, '/emergencies')
+  await page.waitForSelector('.el-table__row a')
+  await check('short list')
   await page.locator('.el-table__row a').first().press('Enter')
   await page.waitForSelector('.file-page')
   await check('file')
@@ -60,7 +71,7 @@ checks('a list, and the file that its row opens', async (page, check) => {
 
 checks('a file of the shared page, a form drawer and an action dialog', async (page, check) => {
   await signIn(page, 'jianguan')
-  await visit(page, `/emergencies/${(await ask(page, '/api/emergencies')).items[0].id}`)
+  await visit(page, await reportEmergency(page, '储罐泄漏'))
   await page.waitForSelector('.file-page .progress')
   await check('shared file')
   await visit(page, '/sources')

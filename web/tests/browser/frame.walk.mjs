@@ -37,13 +37,13 @@ async function pagesKeepTheirContents() {
   await signIn(page, 'jianguan')
   const faults = []
   const search = page.locator('.filters .search input')
-  await visit(page, '/complaints')
-  await search.fill('噪声')
+  await visit(page, '/sources')
+  await search.fill('水泥')
   await page.waitForURL(/q=/)
   await page.click('.side-menu >> text=今日总览')
   await settled(page)
-  await page.click('.side-menu >> text=信访举报')
-  if (await search.inputValue() !== '噪声') faults.push('the list forgot what was searched in it')
+  await page.click('.side-menu >> text=一源一档')
+  if (await search.inputValue() !== '水泥') faults.push('the list forgot what was searched in it')
   await context.close()
   return [...faults, ...take()]
 }
