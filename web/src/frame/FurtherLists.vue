@@ -37,4 +37,5 @@ const Summary = defineComponent((props: { path: string }) => {
   display: flex; flex-wrap: wrap; gap: 0 var(--gap-4); margin: 0; padding: var(--gap-2) var(--gap-4);
   border: 1px solid var(--line); border-radius: var(--radius); background: var(--surface); color: var(--ink-2);
 }
+.empties a { text-decoration: underline; }
 </style>
