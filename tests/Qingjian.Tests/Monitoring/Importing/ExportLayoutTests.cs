@@ -243,7 +243,7 @@ public abstract class ExportLayoutTests(HostFixture host)
             await registry.Commit(new AuditRecord("test.scene", "scene", "past", "布置场景"), default);
             return true;
         });
-        (await Suspects()).ShouldBe(["曾把“二氧化", "同一标记被写入"], ignoreOrder: true);
+        (await Suspects()).ShouldBe(["曾将“二氧化", "同一标记被写"], ignoreOrder: true);
         (await exports.Stored("Hour", "2024-03-09", "2024-03-10")).ShouldBe(["09 01:00 a21026=30(C) a34013=4(C)"]);
 
         await exports.Import("时间,二氧化硫折算浓度(mg/m3),状态,颗粒物,状态\n2024-03-09 01:00,30,C,4,N\n", given: exports.Outlet("DA001"));

@@ -30,7 +30,7 @@ public abstract class PeopleSheetTests(HostFixture host)
         (Missing(Bureau.Branch(sheet, "before")), Missing(Bureau.Branch(sheet))).ShouldBe((5, 0));
         sheet.GetProperty("unstaffed").GetArrayLength().ShouldBe(0);
         sheet = await bureau.Correct(sheet, "单位", "城关分局", 8);
-        Bureau.Said(sheet, 8, "doubt").ShouldContain("只管城关分局的辖区");
+        Bureau.Said(sheet, 8, "doubt").ShouldContain("仅管理城关分局的辖区");
         sheet.GetProperty("unstaffed").EnumerateArray().Single().GetString().ShouldStartWith("尚无审计管理员");
         (await bureau.Security.Read("/api/people")).GetProperty("total").GetInt32().ShouldBe(0);
 
