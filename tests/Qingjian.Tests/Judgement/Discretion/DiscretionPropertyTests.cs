@@ -99,7 +99,7 @@ public class DiscretionPropertyTests
 
     [Theory]
     [InlineData("F9 + 1", "不是因素编号")]
-    [InlineData("(LOW + ", "读不懂")]
+    [InlineData("(LOW + ", "无法识别")]
     [InlineData("LOW / (F1 - 1)", "除以了零")]
     [InlineData("HIGH * HIGH * HIGH * HIGH * HIGH * HIGH", "数值过大")]
     [InlineData("Pow(9, 99)", "0至10的整数")]
