@@ -58,6 +58,7 @@ public static class CasesModule
         services.AddOrdinary();
         services.AddCatalogue();
         services.AddMeasures();
+        services.AddKeyedScoped<IDataMigration, RewriteCaseDeadlines>(DataMigration.CaseDeadlines);
         services.AddWeighing();
         services.AddScoped<DraftForCase>();
         services.AddQuality();

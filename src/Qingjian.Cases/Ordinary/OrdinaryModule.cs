@@ -99,7 +99,6 @@ internal static class OrdinaryModule
         services.AddHandler<PersonRenamed, FollowPersonName>();
         services.AddScoped<Matters.Complaints.ICaseCourse, CourseOfCase>();
         services.AddScoped<IRunningDeadlines, RecountClocks>().AddScoped<IDecisions, Decisions>().AddScoped<ICasePublicity, CasePublicity>();
-        services.AddKeyedScoped<IDataMigration, RewriteCaseDeadlines>(DataMigration.CaseDeadlines);
         services.AddScoped<IReportable, ReportableCases>().AddScoped<ISigningBriefs, Approving.CaseBriefs>();
         return services.AddScoped<ISourceSearch, FindCases>().AddScoped<IBundleSource, CaseBundle>().AddScoped<IKeptEvidence, KeptCaseEvidence>();
     }

@@ -1,9 +1,10 @@
 using Qingjian.Cases.Measures.Curbs;
 using Qingjian.Cases.Measures.Preservations;
 using Qingjian.Cases.Measures.Seizures;
+using Qingjian.Cases.Ordinary;
 using Qingjian.Matters.Deadlines;
 
-namespace Qingjian.Cases.Ordinary;
+namespace Qingjian.Cases;
 
 /// <summary>Earlier builds kept the party's last day as that of the case, and gave open cases and unserved measures other inbox items.</summary>
 internal sealed class RewriteCaseDeadlines(MattersDb db, Workflow<Case> workflow) : IDataMigration
