@@ -20,14 +20,30 @@ internal static class DemoSeed
     {
         var demoClock = app.Services.GetRequiredService<TimeProvider>() as DemoClock;
         await app.Services.SeedDemoCity(CityFile(app), CancellationToken.None, demoClock?.Present);
-        await app.Services.SeedDemoStandards(CancellationToken.None);
-        await app.Services.SeedDemoFlowBases(CancellationToken.None);
-        if (demoClock is null)
-            await SeedRecentDays(app, hasPlayed: false);
+        await (demoClock is null ? SeedRest(app, hasPlayed: false) : SeedOutlets(app));
     }
 
-    /// <summary>Seeds the data that are dated relative to today, and therefore must wait until the clock has reached the real time.</summary>
-    public static async Task SeedRecentDays(WebApplication app, bool hasPlayed)
+    /// <summary>Seeds all that the city's file does not hold. Some of it is dated relative to today, so the clock must have reached the real time. Later starts
+    /// skip it, because finding that nothing is missing takes seconds.</summary>
+    public static Task SeedRest(WebApplication app, bool hasPlayed)
+    {
+        return app.Services.GetRequiredService<CaughtUp>().SeedDemoOnce(Seed, CancellationToken.None);
+
+        async Task Seed()
+        {
+            if (!hasPlayed)
+                await SeedOutlets(app);
+            await SeedRecentDays(app, hasPlayed);
+        }
+    }
+
+    private static async Task SeedOutlets(WebApplication app)
+    {
+        await app.Services.SeedDemoStandards(CancellationToken.None);
+        await app.Services.SeedDemoFlowBases(CancellationToken.None);
+    }
+
+    private static async Task SeedRecentDays(WebApplication app, bool hasPlayed)
     {
         await app.Services.SeedDemoMeters(CityFile(app), CancellationToken.None);
         await app.Services.SeedDemoPermits(CityFile(app), CancellationToken.None);

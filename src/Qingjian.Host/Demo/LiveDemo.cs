@@ -123,7 +123,7 @@ internal static class LiveDemo
             demoClock.MoveTo(DateTimeOffset.MaxValue);
             try
             {
-                await DemoSeed.SeedRecentDays(app, hasPlayed: true);
+                await DemoSeed.SeedRest(app, hasPlayed: true);
             }
             catch (Exception fault)
             {
