@@ -33,9 +33,7 @@ internal sealed class Dispatcher(
 
     // The events that this program declares, whether or not they have a handler. A name that is neither declared nor subscribed to was written by another
     // program.
-    private readonly Lazy<HashSet<string>> declaredEvents = new(() =>
-        [.. modules.SelectMany(m => m.Assembly.GetTypes()).Where(type => type.IsDefined(typeof(StoredNameAttribute), false)).Select(StoredNameAttribute.Of)]
-    );
+    private readonly Lazy<HashSet<string>> declaredEvents = new(() => [.. modules.FindTypesWith<StoredNameAttribute>().Select(StoredNameAttribute.Of)]);
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
         node.HasAnyRole(NodeRoles.Worker) ? leases.Hold("facts", DeliverContinuously, stoppingToken) : Task.CompletedTask;

@@ -30,17 +30,18 @@ public static class SharedHandler
 
     private static RequestDelegateResult CompileLater(Delegate handler, RequestDelegateFactoryOptions options, RequestDelegateMetadataResult? inferred)
     {
-        var compiled = new Lazy<RequestDelegate>(() => Compile(handler, options, inferred));
+        // What was inferred holds 5 KB of the framework's working state for each endpoint, so it is dropped, and inferred again for those that are called.
+        var compiled = new Lazy<RequestDelegate>(() => Compile(handler, options));
         return new RequestDelegateResult(http => compiled.Value(http), inferred?.EndpointMetadata ?? []);
     }
 
-    private static RequestDelegate Compile(Delegate handler, RequestDelegateFactoryOptions options, RequestDelegateMetadataResult? inferred)
+    private static RequestDelegate Compile(Delegate handler, RequestDelegateFactoryOptions options)
     {
         if (HandlerResults.Find(handler.Method) is not { } results)
-            return RequestDelegateFactory.Create(handler, options, inferred).RequestDelegate;
+            return RequestDelegateFactory.Create(handler, options).RequestDelegate;
         var steps = new HandlerSteps(handler.Method, results);
         options.EndpointBuilder!.FilterFactories.Add((_, next) => call => steps.RunAround(call, next));
-        var bindAndRun = RequestDelegateFactory.Create(handler, options, inferred).RequestDelegate;
+        var bindAndRun = RequestDelegateFactory.Create(handler, options).RequestDelegate;
         return http =>
         {
             steps.PrepareBinding(http);

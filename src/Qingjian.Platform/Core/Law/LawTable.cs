@@ -25,7 +25,7 @@ public sealed class LawTable<T>
         if (!Directory.Exists(path))
             throw new InvalidOperationException($"法规数据缺少目录 {kind}（在 {folder} 下），请补齐后再启动。");
         string[] roots = storage.LocalLawFolder is { Length: > 0 } local && Directory.Exists(Path.Combine(local, kind)) ? [folder, local] : [folder];
-        var trustUpdates = ReadTrustUpdates(Path.Combine(folder, "trust"));
+        var trustUpdates = TrustUpdates.Read(Path.Combine(folder, "trust"));
         foreach (var root in roots)
         foreach (var file in Directory.EnumerateFiles(Path.Combine(root, kind), "*.json", SearchOption.AllDirectories).Order(StringComparer.Ordinal))
         {
@@ -86,21 +86,6 @@ public sealed class LawTable<T>
 
     private static LawVersion<T> WithTrust(LawVersion<T> version, string word) =>
         word == "setting" ? version with { Setting = true } : version with { Trust = word, Setting = false };
-
-    // The trust levels that later reviews gave to published files, by path, oldest first.
-    private static ILookup<string, string> ReadTrustUpdates(string folder) =>
-        (
-            from file in Directory.Exists(folder) ? Directory.GetFiles(folder, "*.json") : []
-            orderby file
-            from finding in JsonSerializer.Deserialize<TrustReview>(File.ReadAllBytes(file), OwnLaw.Json)!.Restated
-            where finding.Trust is not null
-            from path in finding.Paths
-            select (path, finding.Trust)
-        ).ToLookup(each => each.path, each => each.Trust!, StringComparer.Ordinal);
-
-    private sealed record TrustReview(IReadOnlyList<Finding> Restated);
-
-    private sealed record Finding(IReadOnlyList<string> Paths, string? Trust = null);
 
     private sealed record Head(DateOnly InForceFrom, string Title, string Document, string Trust, string? Corrects = null);
 

@@ -18,9 +18,8 @@ public static class DeclaredPapers
         var knownCodes = services.GetRequiredService<IPaperCatalogue>().PapersOn(today).Select(paper => paper.Code).ToHashSet();
         return
         [
-            .. from assembly in services.GetServices<MigrationSource>().Select(source => source.Assembly).Distinct()
-            from type in assembly.GetTypes()
-            from code in type.GetCustomAttribute<IssuesAttribute>()?.Codes ?? []
+            .. from type in services.GetServices<MigrationSource>().FindTypesWith<IssuesAttribute>()
+            from code in type.GetCustomAttribute<IssuesAttribute>()!.Codes
             where !knownCodes.Contains(code)
             select new DeclaredPaper(code, type.Name),
         ];
