@@ -126,6 +126,8 @@ internal static class Startup
             return;
         }
         var database = app.Services.GetRequiredService<MainDatabase>();
+        // Nothing awaits this work. It needs no store, so it fills the second core. A model that fails here fails again where it is needed.
+        _ = Task.Factory.StartNew(app.Services.BuildModels, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
         await LostData.RefuseNewStart(database, app.Configuration);
         if (database.Kind == StorageKind.Embedded)
             LocalDisk.EnsureLocal(database.Folder);
@@ -181,7 +183,8 @@ internal static class Startup
         app.PrintPhoneInvitation(Console.Out);
         if (!demo.Enabled && await app.Services.FirstAdministratorCode() is { } code)
             Console.WriteLine(Addresses.DescribeFirstUse(app, code));
-        _ = FinishInBackground(app);
+        foreach (var paper in app.Services.FindUnknownPapers())
+            Console.WriteLine($"文书目录 law/documents 中没有 {paper.Code}，{paper.Issuer} 不能制作这种文书。请在目录中补上这一行。");
     }
 
     // After a failed start, stops the services that did start. Disposed of while running, they would log errors that obscure the real cause.
@@ -204,14 +207,5 @@ internal static class Startup
             }
             throw;
         }
-    }
-
-    // Nothing awaits this work, and it yields to pages that are reloading. Anything that fails here fails again where it is needed, and is reported there.
-    private static async Task FinishInBackground(WebApplication app)
-    {
-        await Task.Delay(TimeSpan.FromSeconds(2), app.Lifetime.ApplicationStopping);
-        foreach (var paper in app.Services.FindUnknownPapers())
-            Console.WriteLine($"文书目录 law/documents 中没有 {paper.Code}，{paper.Issuer} 不能制作这种文书。请在目录中补上这一行。");
-        app.Services.BuildModels();
     }
 }

@@ -4,13 +4,10 @@ using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Host;
 
-/// <summary>Sends the requests of the main pages once, while the program is idle after a start, and discards the responses. Code and queries are compiled on
+/// <summary>Sends the requests of the main pages once after a start, one at a time, and discards the responses. Code and queries are compiled on
 /// first use, which would otherwise delay somebody's first click.</summary>
 internal sealed class WarmUp(IServiceProvider services, IHostApplicationLifetime lifetime, ILogger<WarmUp> log) : BackgroundService
 {
-    private const int MaxPauses = 10;
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
-
     // A team lead, the role that sees most pages, with no area of their own.
     private static readonly Caller WarmUpCaller = Caller.System with { PersonId = "warm-up", Role = Role.EnforcementLead };
 
@@ -53,34 +50,33 @@ internal sealed class WarmUp(IServiceProvider services, IHostApplicationLifetime
         "/api/campaigns",
     ];
 
-    /// <summary>Requests each address after a wait, and returns those that failed.</summary>
-    internal async Task<List<string>> RequestAll(Func<Task> wait, CancellationToken ct)
+    /// <summary>Requests each address, and returns those that were answered.</summary>
+    internal async Task<List<string>> RequestAll(CancellationToken ct)
     {
         var routes = services
             .GetRequiredService<EndpointDataSource>()
             .Endpoints.OfType<RouteEndpoint>()
             .Where(endpoint => endpoint.Metadata.GetMetadata<IHttpMethodMetadata>()?.HttpMethods.Contains(HttpMethods.Get) == true)
             .ToLookup(endpoint => endpoint.RoutePattern.RawText!.TrimEnd('/'));
-        var (failed, id) = (new List<string>(), (string?)null);
+        var (answered, id) = (new List<string>(), (string?)null);
         foreach (var address in Addresses)
         {
             var needsId = address.Contains("{id}", StringComparison.Ordinal);
             if (needsId && id is null)
                 continue;
-            await wait();
             try
             {
                 var answer = await CallEndpoint(routes[address.Split('?')[0]].Single(), address, needsId ? id : null, ct);
                 id = needsId ? id : ((answer as JsonObject)?["items"] as JsonArray)?.FirstOrDefault()?["id"]?.ToString();
+                answered.Add(address);
             }
             catch (Exception fault) when (!ct.IsCancellationRequested)
             {
                 // The request fails again when a user makes it, and is reported then.
                 log.LogDebug(fault, "{Address} failed in the warm-up.", address);
-                failed.Add($"{address}: {fault.Message}");
             }
         }
-        return failed;
+        return answered;
     }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
@@ -89,21 +85,8 @@ internal sealed class WarmUp(IServiceProvider services, IHostApplicationLifetime
             return;
         if (!services.GetRequiredService<IConfiguration>().GetValue("Schedule:Enabled", true))
             return;
-        while (!lifetime.ApplicationStarted.IsCancellationRequested)
-            await Task.Delay(Pause, stoppingToken);
-        await RequestAll(() => WaitUntilIdle(stoppingToken), stoppingToken);
-    }
-
-    // Gives priority to loggers, pages and jobs. The wait is limited, so a program that is never idle still warms up.
-    private static async Task WaitUntilIdle(CancellationToken ct)
-    {
-        for (var pauses = 0; pauses < MaxPauses; pauses++)
-        {
-            var before = Environment.CpuUsage.TotalTime;
-            await Task.Delay(Pause, ct);
-            if (Environment.CpuUsage.TotalTime - before < Pause * Environment.ProcessorCount / 2)
-                return;
-        }
+        await lifetime.WaitUntilStarted(stoppingToken);
+        await RequestAll(stoppingToken);
     }
 
     // Calls the endpoint directly, bypassing the middleware, which would count the call, audit the read and cache the response.

@@ -10,7 +10,7 @@ public static class Background
     public static bool IsEnabled { get; } = Assembly.GetEntryAssembly()?.GetName().Name != "GetDocument.Insider";
 
     /// <summary>Completes when the program has started and its ports are open.</summary>
-    internal static async Task WaitUntilStarted(this IHostApplicationLifetime lifetime, CancellationToken ct)
+    public static async Task WaitUntilStarted(this IHostApplicationLifetime lifetime, CancellationToken ct)
     {
         var started = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         await using (lifetime.ApplicationStarted.Register(started.SetResult))

@@ -1,6 +1,7 @@
 using System.Data.Common;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore.Diagnostics;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Query;
 using Microsoft.EntityFrameworkCore.Storage;
 using Microsoft.Extensions.Caching.Memory;
@@ -129,7 +130,7 @@ public sealed class MainDatabase : IDisposable
         builder.UseMemoryCache(QueryCaches[Kind]).AddInterceptors(Writes, Committed, TableReads.ReadInterceptor.Instance);
         // No interceptor sees a fault that comes while rows are being read.
         builder.LogTo((_, level) => level == LogLevel.Error, NoticeDamage);
-        builder.ReplaceService<IStructuralTypeMaterializerSource, ModuleDb.NoteTasksRead>();
+        builder.ReplaceService<IStructuralTypeMaterializerSource, ModuleDb.NoteTasksRead>().ReplaceService<IModelSource, ModuleModels>();
     }
 
     private void NoticeDamage(EventData eventData)

@@ -78,10 +78,9 @@ public abstract class CountingTests(ReleasedHost host)
     public async Task The_warm_up_gets_an_answer_to_each_of_its_questions_and_writes_nothing()
     {
         var store = host.Services.GetRequiredService<MainDatabase>();
-        var (before, asked) = (await Audited(), 0);
+        var before = await Audited();
         using var warmUp = ActivatorUtilities.CreateInstance<WarmUp>(host.Services);
-        (await warmUp.RequestAll(() => Task.FromResult(asked++), default)).ShouldBeEmpty();
-        asked.ShouldBe(WarmUp.Addresses.Length);
+        (await warmUp.RequestAll(default)).ShouldBe(WarmUp.Addresses);
         (await Audited()).ShouldBe(before);
 
         Task<List<long>> Audited() => store.Rows("SELECT count(*) FROM platform_audit WHERE person_id = 'warm-up'", row => row.GetInt64(0), default);
