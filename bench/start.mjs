@@ -1,100 +1,78 @@
-// What a start costs, in processor seconds of the program, on the released data of format 2 and beside an empty ASP.NET program. Linux only.
+// What a start costs in time and memory, and how long the first calls wait, on the released data of format 4. Linux only.
 //   node bench/start.mjs [--runs=3] [program ...]
 // A program is the executable Qingjian.Host of a build or of an unpacked package; without one, this build is taken. bench/Empty has to be built.
-import { execFileSync, spawn } from 'node:child_process'
-import { once } from 'node:events'
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { connect } from 'node:net'
+import { execFileSync } from 'node:child_process'
+import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
-import { env, freePort, inProject, ownBuild } from './program.mjs'
+import { loggerAnswered } from './start/logger.mjs'
+import { askEveryRoute, openMainPages, signIn } from './start/people.mjs'
+import { freePort, inProject, whileRunning } from './start/program.mjs'
 
-const { values, positionals } = parseArgs({ options: { runs: { type: 'string', default: '3' }, port: { type: 'string' } }, allowPositionals: true })
-const programs = positionals.length > 0 ? positionals : [ownBuild]
-const twoMinutes = 120_000
-const ticksPerSecond = Number(execFileSync('getconf', ['CLK_TCK']))
-const pages = Number(values.port ?? (await freePort()))
-const gateway = values.port ? pages + 1 : await freePort()
+const { values, positionals } = parseArgs({ options: { runs: { type: 'string', default: '3' } }, allowPositionals: true })
+const programs = positionals.length > 0 ? positionals : [inProject('src/Qingjian.Host/bin/Release/Qingjian.Host')]
+const idleAfterSeconds = 70
+const gateway = await freePort()
 
-function start(program, settings = []) {
-  const child = spawn(program, [`--Urls=http://127.0.0.1:${pages}`, ...settings], { env, stdio: ['ignore', 'ignore', 'inherit'] })
-  const [began, ended] = [performance.now(), once(child, 'exit')]
-  const spent = () => {
-    const fields = readFileSync(`/proc/${child.pid}/stat`, 'utf8').split(') ')[1].split(' ')
-    return (Number(fields[11]) + Number(fields[12])) / ticksPerSecond
-  }
+const answersAt = (address) => () => fetch(address).then(async (answer) => (await answer.arrayBuffer(), answer.ok))
+const quantile = (figures, share) => figures.toSorted((a, b) => a - b)[Math.floor((figures.length - 1) * share)]
+const rounded = (row) => Object.fromEntries(Object.entries(row).map(([name, value]) => [name, typeof value === 'number' ? Number(value.toPrecision(3)) : value]))
+
+async function untilReady(run) {
+  const [logger, ready] = await Promise.all([run.secondsUntil(() => loggerAnswered(gateway)), run.secondsUntil(answersAt(`${run.origin}/health/ready`))])
+  return { 'a packet is answered, s': logger, 'ready, s': ready, 'processor until ready, s': run.processorSeconds() }
+}
+
+async function comeAtOnce(run) {
+  const start = await untilReady(run)
+  const ask = await signIn(run.origin, 'zhidui')
+  const signedIn = run.seconds()
+  const { home, ...others } = await openMainPages(ask)
   return {
-    async spentUntil(answered) {
-      while (!(await answered().catch(() => false))) {
-        if (child.exitCode !== null || child.signalCode !== null) throw new Error(`${program} ended before it answered.`)
-        await sleep(50)
-      }
-      return spent()
-    },
-    spentInTwoMinutes: () => sleep(Math.max(0, began + twoMinutes - performance.now())).then(spent),
-    stop: () => (child.kill(), ended),
+    ...start,
+    'first click at once, ms': home,
+    'from the start to the first page, s': signedIn + home / 1000,
+    'slowest other main page at once, ms': Math.max(...Object.values(others)),
   }
 }
 
-// A real-time value of a logger of the demo city, which is answered only once it is stored.
-function packet() {
-  const now = new Date(Date.now() + 8 * 3600_000).toISOString().replace(/\D/g, '')
-  const body = `QN=${now};ST=31;CN=2011;PW=123456;MN=010000A8900016F061100101;Flag=5;CP=&&DataTime=${now.slice(0, 14)};a21026-Rtd=12.5,a21026-Flag=N&&`
-  let crc = 0xffff
-  for (const byte of Buffer.from(body)) {
-    crc = (crc >> 8) ^ byte
-    for (let bit = 0; bit < 8; bit++) crc = crc & 1 ? (crc >> 1) ^ 0xa001 : crc >> 1
-  }
-  return `##${String(body.length).padStart(4, '0')}${body}${crc.toString(16).toUpperCase().padStart(4, '0')}\r\n`
-}
-
-async function loggerAnswered() {
-  const line = connect(gateway, '127.0.0.1')
-  try {
-    line.write(packet())
-    const [answer] = await once(line, 'data', { signal: AbortSignal.timeout(twoMinutes) })
-    return answer.includes('CN=9014')
-  } finally {
-    line.destroy()
+async function comeLater(program, run) {
+  await untilReady(run)
+  await sleep((idleAfterSeconds - run.seconds()) * 1000)
+  const idle = { 'memory when idle, MB': run.megabytes(), 'processor until then, s': run.processorSeconds() }
+  const waits = await openMainPages(await signIn(run.origin, 'zhidui'))
+  const used = { 'slowest main page then, ms': Math.max(...Object.values(waits)), 'memory after the main pages, MB': run.megabytes() }
+  const { routes, timed } = await askEveryRoute(program, run.origin)
+  console.log(`${program}: ${timed.length} of ${routes} reading routes answered. The slowest, in ms:`)
+  console.table(timed.toSorted((a, b) => b.first - a.first).slice(0, 12).map(rounded))
+  const firsts = timed.map((each) => each.first)
+  return {
+    ...idle,
+    ...used,
+    'first call of a route, median, ms': quantile(firsts, 0.5),
+    'first call of a route, p99, ms': quantile(firsts, 0.99),
+    'routes whose first call takes over 300 ms': firsts.filter((wait) => wait > 300).length,
+    'memory after all routes, MB': run.megabytes(),
   }
 }
 
-const statusOf = (path) => fetch(`http://127.0.0.1:${pages}${path}`).then(async (answer) => (await answer.arrayBuffer(), answer.status))
-// What the sign-in page asks first, of a program that says it is ready.
-const pagesAnswered = async () => [200, 401].includes(await statusOf('/api/session')) && (await statusOf('/health/ready')) === 200
-
-async function measure(program, folder, whole) {
-  const run = start(program, [`--Storage:Folder=${folder}`, '--Gateway:Address=127.0.0.1', `--Gateway:Port=${gateway}`])
-  try {
-    const [loggers, answered] = await Promise.all([run.spentUntil(loggerAnswered), run.spentUntil(pagesAnswered)])
-    return { loggers, pages: answered, all: whole ? await run.spentInTwoMinutes() : undefined }
-  } finally {
-    await run.stop()
-  }
-}
-
-const said = (seconds) => `${seconds.map((each) => each.toFixed(1)).join(', ')} s`
-const empty = []
-for (let n = 0; n < values.runs; n++) {
-  const run = start(inProject('bench/Empty/bin/Release/Empty'))
-  empty.push(await run.spentUntil(async () => (await statusOf('/')) === 200))
-  await run.stop()
-}
-console.log(`empty ASP.NET program: answers after ${said(empty)}`)
+const empty = await whileRunning(inProject('bench/Empty/bin/Release/Empty'), [], async (run) => [await run.secondsUntil(answersAt(run.origin)), run.megabytes()])
+console.log(`An empty ASP.NET program answers after ${empty[0].toFixed(1)} s, and holds ${empty[1].toFixed(0)} MB.`)
 
 for (const program of programs) {
   const folder = mkdtempSync(join(tmpdir(), 'qingjian-start-'))
+  const settings = [`--Storage:Folder=${folder}`, '--Gateway:Address=127.0.0.1', `--Gateway:Port=${gateway}`, '--Demo:Enabled=true']
   try {
-    execFileSync('tar', ['-xzf', inProject('tests/released/2/sqlite.tar.gz'), '-C', folder])
-    const upgrade = await measure(program, folder, true)
-    console.log(`${program}\n  upgrade start: loggers ${said([upgrade.loggers])}, pages ${said([upgrade.pages])}, first two minutes ${said([upgrade.all])}`)
-    // Only the first of the later starts is watched for two minutes.
-    const later = []
-    for (let n = 0; n < values.runs; n++) later.push(await measure(program, folder, n === 0))
-    const of = (part) => said(later.map((each) => each[part]))
-    console.log(`  later starts: loggers ${of('loggers')}; pages ${of('pages')}; first two minutes ${said([later[0].all])}`)
+    execFileSync('tar', ['-xzf', inProject('tests/released/4/sqlite.tar.gz'), '-C', folder])
+    // The upgrade, and the jobs that are overdue since the data were saved.
+    await whileRunning(program, settings, (run) => untilReady(run).then(() => sleep(45_000)))
+    const later = await whileRunning(program, settings, (run) => comeLater(program, run))
+    const starts = []
+    for (let n = 0; n < values.runs; n++) starts.push(await whileRunning(program, settings, comeAtOnce))
+    const medians = Object.keys(starts[0]).map((name) => [name, quantile(starts.map((start) => start[name]), 0.5)])
+    console.table(rounded({ ...Object.fromEntries(medians), ...later }))
   } finally {
     rmSync(folder, { recursive: true, force: true })
   }
