@@ -1,6 +1,6 @@
 import { shallowReactive } from 'vue'
 
-/** A list at the top of its page. Its heading has the links to the sister pages and, with `saysWaiting`, says what waits for the user. */
+/** A list at the top of its page. With `saysWaiting`, its heading says what waits for the user. */
 export interface OwnHeading { path: string, saysWaiting: boolean }
 
 /** The frame leaves out above these pages what their headings say. */

@@ -5,41 +5,34 @@ import { useRoute, useRouter } from 'vue-router'
 import type { Query } from '@/api/client'
 import type { Lists, QueryOf, RowOf } from '@/api/served'
 import type { Topic } from '@/api/words'
-import { useDivisions } from '@/frame/divisions'
 import { useSession } from '@/frame/session'
 import CodeLink from './CodeLink.vue'
 import FormDrawer from './FormDrawer.vue'
-import { describeFilters } from './list/filterWords'
-import ListCell from './list/ListCell.vue'
+import LinkedCell from './list/LinkedCell.vue'
+import ListCards from './list/ListCards.vue'
+import ListFilters from './list/ListFilters.vue'
 import ListHeading from './list/ListHeading.vue'
 import ListSheet from './list/ListSheet.vue'
 import ListSummary from './list/ListSummary.vue'
 import ListTools from './list/ListTools.vue'
-import RowStep from './list/RowStep.vue'
+import ListTable from './list/ListTable.vue'
 import SavedViews from './list/SavedViews.vue'
-import { printedColumns } from './list/sheet'
 import StateTabs from './list/StateTabs.vue'
-import StepSentence from './list/StepSentence.vue'
 import { SUMMARY_ROWS, summaryKey } from './list/summary'
-import { usePrinting } from './list/usePrinting'
-import {
-  exportKeys, fittingColumns, forOnePlant, headOf, isFigure, sharedWidths, sortKey, valueOf, type Column, type Empty, type StateTab,
-} from './list/columns'
+import { MOST_EXPORTED, useOutput } from './list/useOutput'
+import { fittingColumns, FIXED_WIDTHS, forOnePlant, sharedWidths, valueOf, type Column, type Empty, type StateTab } from './list/columns'
 import { columnsOf, declaredAt, stepOf, type ColumnKey, type Look } from './list/declared'
-import OfferedFilters from './list/OfferedFilters.vue'
 import { useCellWidths } from './list/useCellWidths'
-import { useList, type Filter, type ListView } from './list/useList'
+import { BY_DEADLINE, FEW_ROWS, UNFINISHED, useList, type Filter, type ListView } from './list/useList'
 import { useTicks } from './list/useTicks'
 import BulkBar from './bulk/BulkBar.vue'
-import BulkResult from './bulk/BulkResult.vue'
 import type { OwnForms } from './bulk/offers'
 import { MOST_TICKED } from './bulk/useBulkAction'
 import PageButton from './PageButton.vue'
 import { useRemembered } from './remembered'
 import { useWidth } from './list/useWidth'
-import { perform } from './feedback'
 import EmptyState from './EmptyState.vue'
-import { paperDate, plainText, toMillis } from './format'
+import { plainText, toMillis } from './format'
 
 type Conditions = Partial<Record<keyof QueryOf<P> & string, string>>
 
@@ -71,6 +64,8 @@ const props = withDefaults(defineProps<{
   initial?: Conditions
   /** The conditions implied by the page's name; they apply whenever the page is opened without conditions in its URL. */
   opensOn?: Conditions
+  /** The tab that the list opens on while it has rows. Rows with steps open on the unfinished ones; a register that is read as a whole gives `all`. */
+  opensAt?: string
   /** The URL conditions that identify this list; 重置 does not clear them. */
   keptFilters?: string[]
   /** Words inside the search field: what can be searched. */
@@ -95,7 +90,7 @@ const props = withDefaults(defineProps<{
 }>(), {
   behind: () => [], rowKey: 'id', columns: undefined, shows: undefined, looks: undefined, adds: undefined, states: undefined,
   initial: () => ({}), searchFor: '名称、编号', topic: undefined, sort: undefined,
-  title: undefined, opensOn: undefined, keptFilters: undefined, byDivision: true, selectable: undefined, manyForms: undefined,
+  title: undefined, opensOn: undefined, opensAt: undefined, keptFilters: undefined, byDivision: true, selectable: undefined, manyForms: undefined,
   rowPath: undefined, rowTitle: undefined, empty: undefined, rowClass: undefined,
 })
 const emit = defineEmits<{ open: [row: Row] }>()
@@ -120,33 +115,35 @@ defineSlots<{
 }>()
 
 const slots = useSlots()
-const [route, router, divisions] = [useRoute(), useRouter(), useDivisions()]
+const [route, router] = [useRoute(), useRouter()]
 const heading = computed(() => props.title ?? route.meta.title ?? '')
 const declared = declaredAt(props.path)
 const givenColumns = computed(() => props.columns ?? columnsOf<Row>(declared!, props.shows, props.looks)
   .flatMap(column => (props.adds?.column && column.key === props.adds.after ? [column, props.adds.column] : [column])))
 const session = useSession()
 const allColumns = computed(() => (session.onlyPlant ? forOnePlant(givenColumns.value, key => `cell-${key}` in slots) : givenColumns.value))
-const tabs = computed(() => props.states ?? declared?.tabs ?? [])
 const offeredFilters = declared?.filters ?? []
 const hasSteps = declared?.steps ?? false
-const firstSort = props.sort ?? declared?.sort
+const isWork = hasSteps && !props.opensAt
+const ownTabs = computed(() => props.states ?? declared?.tabs ?? [])
+const opening = props.opensAt ?? (isWork && ownTabs.value.length && !props.opensOn ? UNFINISHED : 'all')
+const tabs = computed(() => (opening === UNFINISHED ? [{ key: UNFINISHED, word: '未办结', across: true }, ...ownTabs.value] : ownTabs.value))
+const firstSort = props.sort ?? (isWork ? BY_DEADLINE : declared?.sort)
 const tellTotal = inject(summaryKey, undefined)
 const list = useList<Row>({
   name: props.name, path: props.path, initial: { q: '', ...Object.fromEntries(offeredFilters.map(({ key }) => [key, ''])), ...props.initial },
   opensOn: props.opensOn as Filter | undefined, keptFilters: props.keptFilters, states: tabs.value, byDivision: props.byDivision, topic: props.topic
     ?? declared?.topic,
-  sort: firstSort, cells: declared && true, leading: tellTotal && SUMMARY_ROWS,
+  sort: firstSort, cells: declared && true, leading: tellTotal && SUMMARY_ROWS, opening: opening === 'all' || tellTotal ? undefined : opening,
 })
 const { filter, state, page, size, sort: sorted, load, filtered } = list
-const { many, state: ticking, idOf, tick, tickAll, selected } = useTicks<Row>({
+const ticks = useTicks<Row>({
   duties: declared?.many, rows: () => rows.value, total: () => total.value, all: () => list.all(MOST_TICKED),
   forms: () => props.manyForms, done: load.reload,
   thingOf: row => ({ id: String((row as Record<string, unknown>)[props.rowKey]), name: nameOf(row), path: props.rowPath?.(row) }),
 })
+const { many, state: ticking, idOf, tickAll, selected } = ticks
 const hasTicks = computed(() => ticking.acts || (props.selectable ?? declared?.ticks ?? false))
-const VERDICT_WIDTH = 210
-const STEP_WIDTH = 176
 const hasVerdicts = computed(() => many.chosen !== undefined)
 
 const chosenKeys = useRemembered<string[] | null>(`columns.${props.name}`, null)
@@ -156,35 +153,31 @@ const width = useWidth(table)
 // Few rows name who is awaited in their own sentence.
 const showsSteps = computed(() => hasSteps && !slots['row-actions'] && !hasVerdicts.value
   && rows.value.some(row => (hasFew.value && !narrow.value ? stepOf(row)?.mine : stepOf(row))))
-const freeWidth = computed(() => width.value - (hasTicks.value ? 42 : 0) - (hasVerdicts.value ? VERDICT_WIDTH : 0) - (slots['row-actions'] ? 130 : 0)
-  - (showsSteps.value ? STEP_WIDTH : 0))
+const freeWidth = computed(() => width.value - (hasTicks.value ? FIXED_WIDTHS.ticks : 0) - (hasVerdicts.value ? FIXED_WIDTHS.verdict : 0)
+  - (slots['row-actions'] ? FIXED_WIDTHS.actions : 0) - (showsSteps.value ? FIXED_WIDTHS.step : 0))
 const fittingKeys = computed(() => fittingColumns(allColumns.value, freeWidth.value))
 const shownKeys = computed({ get: () => chosenKeys.value ?? fittingKeys.value, set: (keys: string[] | null) => { chosenKeys.value = keys } })
-// On a phone a table would show only a few characters of each row, so every row becomes a card.
 const narrow = computed(() => width.value > 0 && width.value < 560)
-const CARD_COLUMNS = 5
 const density = useRemembered<'default' | 'small'>(`density.${props.name}`, props.dense ? 'small' : 'default')
 const openedRow = shallowRef<Row>()
 const drawer = ref(false)
 
 const first = computed(() => allColumns.value[0]!)
-const otherColumns = computed(() => allColumns.value.slice(1).filter(column => shownKeys.value.includes(column.key)))
+const shownColumns = computed(() => allColumns.value.filter(column => column === first.value || shownKeys.value.includes(column.key)))
 const cellWidths = useCellWidths(table)
-const widths = computed(() => sharedWidths([first.value, ...otherColumns.value], freeWidth.value, cellWidths))
+const widths = computed(() => sharedWidths(shownColumns.value, freeWidth.value, cellWidths))
 const rows = computed(() => load.data.value?.items ?? [])
 const total = computed(() => load.data.value?.total ?? 0)
 if (tellTotal) watch(load.data, now => now && tellTotal(now.total))
 const counts = computed(() => load.data.value?.counts)
 const dueOf = (row: Row) => toMillis(stepOf(row)?.dueAt ?? Number.MAX_SAFE_INTEGER)
-const mostUrgent = computed(() => rows.value.filter(row => stepOf(row)?.mine).sort((a, b) => dueOf(a) - dueOf(b))[0])
-const isMostUrgent = (row: Row) => mostUrgent.value !== undefined && idOf(row) === idOf(mostUrgent.value)
+const mostUrgent = computed(() => rows.value.filter(row => stepOf(row)?.mine && !stepOf(row)?.optional).sort((a, b) => dueOf(a) - dueOf(b))[0])
 
-// So few rows are read at a glance. Tabs and filters stay once they were used, and where the list opens on only a part of its rows.
-const FEW_ROWS = 5
+// Tabs and filters stay once they were used, and where the list opens on only a part of its rows.
 const PAGE_SIZES = [20, 50, 100]
 const wantsFilters = ref(Object.values({ ...props.initial, ...props.opensOn }).some(Boolean))
 watch(filtered, is => { wantsFilters.value ||= is }, { immediate: true })
-const hasFew = computed(() => !wantsFilters.value && load.data.value !== undefined && total.value <= FEW_ROWS
+const hasFew = computed(() => !wantsFilters.value && !state.value && load.data.value !== undefined && total.value <= FEW_ROWS
   && Object.values(counts.value ?? {}).every(count => count <= total.value))
 const pagerLayout = computed(() => (total.value <= PAGE_SIZES[0]! ? 'total' : narrow.value ? 'total, prev, pager, next' : 'total, slot, prev, pager, next'))
 const toneOf = (key: string) => allColumns.value.find(column => column.kind === 'state' && column.words?.[key])?.words?.[key]?.tone
@@ -193,16 +186,7 @@ const pressingCounts = computed(() => tabs.value.filter(one => counts.value?.[on
   .map(one => `${one.word} ${counts.value![one.key]} 项`))
 /** Whether the list has no rows although no filter is set. */
 const isEmpty = computed(() => load.data.value?.total === 0 && !filtered.value)
-const order = computed(() => {
-  const column = allColumns.value.find(one => sortKey(one) === sorted.value.replace(/^-/, ''))
-  return column ? { prop: column.key, order: sorted.value.startsWith('-') ? 'descending' as const : 'ascending' as const } : undefined
-})
-// More than two offered filters would not fit beside the tabs.
-const foldsOffered = offeredFilters.length > 2
-const hasMore = computed(() => foldsOffered || slots.more !== undefined)
-const moreFilterCount = computed(() => [...props.behind, ...foldsOffered ? offeredFilters.map(({ key }) => key) : []].filter(key => filter[key]).length)
 const setFilter = (key: string, value: string) => { filter[key] = value }
-const showsMore = ref(false)
 const openable = computed(() => slots.drawer !== undefined || props.rowPath !== undefined)
 const problem = computed(() => load.problem.value)
 
@@ -214,56 +198,20 @@ function applyView(view: ListView) {
   density.value = view.density
 }
 
-// A third click restores the initial order, except in the column of that order, where it would change nothing.
-const sortOrdersOf = (column: Column<Row>): ('ascending' | 'descending' | null)[] =>
-  (sortKey(column) === firstSort?.replace(/^-/, '') ? ['ascending', 'descending'] : ['ascending', 'descending', null])
-
-function onSortChange({ prop, order: way }: { prop: string | null, order: string | null }) {
-  const column = allColumns.value.find(one => one.key === prop)
-  sorted.value = column && way ? (way === 'descending' ? '-' : '') + sortKey(column) : firstSort ?? ''
-}
-
 function nameOf(row: Row): string {
   const value = valueOf(first.value, row)
   return typeof value === 'string' ? first.value.words?.[value]?.word ?? value : props.rowTitle?.(row) ?? heading.value
 }
-const classOf = (row: Row) => `${props.rowClass?.(row) ?? ''}${many.verdict(idOf(row)) ? ' cannot' : ''}`
+const classOf = (row: Row) => `${props.rowClass?.(row) ?? ''}${many.verdict(idOf(row)) ? ' cannot' : ''}${openable.value ? ' openable' : ''}`
+const cellOf = (column: Column<Row>, row: Row) =>
+  ({ column, row, ...column === first.value && (slots.drawer ? { opens: () => open(row) } : { to: props.rowPath?.(row) }) })
+const rowProps = computed(() => ({ rows: rows.value, columns: shownColumns.value, showsSteps: showsSteps.value, mostUrgent: mostUrgent.value, classOf }))
 
-const filterForm = ref<HTMLElement>()
-function describeConditions() {
-  const tab = tabs.value.find(one => one.key === state.value)
-  const named = describeFilters(filterForm.value!).map(words => (words === '我的' ? '待本人办理' : words))
-  // A link can set a filter for which the page has no control.
-  const isSet = (key: string) => filter[key] && filter[key] !== (props.opensOn as Filter | undefined)?.[key]
-  const setCount = Object.keys(filter).filter(key => isSet(key) && !['q', 'from', 'to'].includes(key)).length + (state.value && !tab ? 1 : 0)
-  return [...tab ? [tab.word] : [], ...named, ...named.length < setCount ? ['另有筛选条件'] : []]
-}
-const save = (format: 'xlsx' | 'csv', onlyShown: boolean) =>
-  list.save(format, { columns: onlyShown ? exportKeys([first.value, ...otherColumns.value]) : [], conditions: describeConditions() })
-
-const { sheet, print } = usePrinting<Row>({
-  total: () => total.value, all: list.all,
-  describe() {
-    const keys = chosenKeys.value ?? allColumns.value.filter(column => !column.hidden).map(column => column.key)
-    const sortedBy = allColumns.value.find(column => column.key === order.value?.prop)
-    const states = state.value ? [] : tabs.value.filter(one => !one.across && counts.value?.[one.key])
-    // Tabs that overlap or leave rows out would not add up to the total.
-    const addsUp = states.reduce((sum, one) => sum + counts.value![one.key]!, 0) === total.value
-    return {
-      title: heading.value, columns: printedColumns(allColumns.value.filter(column => column !== props.adds?.column), keys),
-      order: sortedBy && `按${sortedBy.label}${order.value?.order === 'descending' ? '降序' : '升序'}`,
-      totals: addsUp ? states.map(one => `${one.word} ${counts.value![one.key]} 条`) : [],
-      conditions: [
-        props.byDivision && divisions.chosenName, props.byDivision && divisions.segment && `污染源标签“${divisions.segment}”`, filter.q && `搜索“${filter.q}”`,
-        `${filter.from ? `自${paperDate(filter.from)}` : ''}${filter.to ? `至${paperDate(filter.to)}` : ''}`, ...describeConditions(),
-      ].filter(words => typeof words === 'string').filter(Boolean),
-    }
-  },
+const filterBar = ref<{ describe: () => string[] }>()
+const { sheet, print, save, saveTicked } = useOutput<Row>(list, {
+  heading, tabs, allColumns, shownColumns, chosenKeys, pageOnly: () => props.adds?.column, filterWords: () => filterBar.value!.describe(),
+  opensOn: props.opensOn as Filter | undefined, byDivision: props.byDivision,
 })
-
-// The most ticked rows that can be exported, since their ids go into a URL. More rows are exported by the filter that found them.
-const MOST_EXPORTED = 200
-const exportTicked = () => perform(() => list.save('xlsx', { only: many.things.map(thing => thing.id), conditions: ['所选记录'] }))
 
 watch(state, () => many.clear())
 watch(list.ticksAll, wanted => {
@@ -294,14 +242,11 @@ defineExpose({ reload: load.reload, filter, state, rows })
 <template>
   <ListSummary v-if="tellTotal" v-slot="{ column, row }" :title="heading" :columns="allColumns" :rows="rows" :total="total" :problem="problem?.title"
     :row-path="rowPath">
-    <slot :name="`cell-${column.key}`" :row="row">
-      <RouterLink v-if="column === first && rowPath" :to="rowPath(row)" @click.stop><ListCell :column="column" :row="row" /></RouterLink>
-      <ListCell v-else :column="column" :row="row" />
-    </slot>
+    <slot :name="`cell-${column.key}`" :row="row"><LinkedCell :column="column" :row="row" :to="column === first ? rowPath?.(row) : undefined" /></slot>
   </ListSummary>
   <div v-else class="list-page print-whole" :class="{ few: hasFew }">
     <header class="head">
-      <ListHeading :title="heading" :has-steps="hasSteps" :pressing="pressingCounts" />
+      <ListHeading :title="heading" :has-steps="hasSteps" :pressing="pressingCounts" :counts="opening === UNFINISHED && !filtered && total ? counts : undefined" />
       <div class="actions no-print">
         <div class="tools">
           <el-button v-if="hasFew && !isEmpty" :icon="Search" @click="wantsFilters = true">筛选</el-button>
@@ -313,24 +258,12 @@ defineExpose({ reload: load.reload, filter, state, rows })
       </div>
     </header>
     <div v-show="!hasFew || $slots.filters" class="bar no-print">
-      <StateTabs v-if="tabs.length && !$slots.states && !hasFew" v-model="state" :tabs="tabs" :counts="counts" :tone-of="toneOf" />
-      <form ref="filterForm" class="filters" role="search" @submit.prevent="load.reload()">
-        <template v-if="!hasFew">
-          <el-switch v-if="hasSteps" :model-value="filter.waitsForMe === 'true'" active-text="我的" aria-label="我的" title="仅显示待您办理的事项"
-            @change="on => { filter.waitsForMe = on ? 'true' : '' }" />
-          <el-input v-model="filter.q" clearable :placeholder="searchFor" :aria-label="`搜索：${searchFor}`" class="search" />
-          <OfferedFilters v-if="!foldsOffered" :offered="offeredFilters" :filter="filter" @set="setFilter" />
-        </template>
+      <StateTabs v-if="tabs.length && !$slots.states && !hasFew" v-model="state" :tabs="tabs" :counts="counts" :tone-of="toneOf" :opening="opening" />
+      <ListFilters ref="filterBar" :filter="filter" :offered="offeredFilters" :behind="behind" :search-for="searchFor" :has-steps="hasSteps" :has-few="hasFew"
+        :can-reset="filtered" @set="setFilter" @submit="load.reload()" @reset="list.reset()">
         <slot name="filters" :filter="filter as Conditions" :state="state" />
-        <el-button v-if="hasMore && !hasFew" :type="moreFilterCount ? 'primary' : ''" plain :aria-expanded="showsMore" @click="showsMore = !showsMore">
-          更多筛选{{ moreFilterCount ? `（${moreFilterCount}）` : '' }}
-        </el-button>
-        <el-button v-if="filtered" text @click="list.reset()">重置</el-button>
-        <div v-if="hasMore && (showsMore || moreFilterCount)" v-show="showsMore" class="behind">
-          <OfferedFilters v-if="foldsOffered" :offered="offeredFilters" :filter="filter" @set="setFilter" />
-          <slot name="more" :filter="filter as Conditions" :state="state" />
-        </div>
-      </form>
+        <template v-if="$slots.more" #more><slot name="more" :filter="filter as Conditions" :state="state" /></template>
+      </ListFilters>
     </div>
     <p v-if="rows.length < total" class="only-printed">此处仅为 {{ total }} 条中的 {{ rows.length }} 条。如需打印全部，请点击列表右上角的“打印”。</p>
     <slot name="states" :state="state" :filter="filter as Conditions" :asked="list.narrowed.value" :show="key => { state = key }" />
@@ -342,71 +275,18 @@ defineExpose({ reload: load.reload, filter, state, rows })
     <div v-else ref="table" class="table print-whole" :class="{ ticked: many.things.length }">
       <div class="fill print-whole">
         <p v-if="problem" class="stale" role="status">未能更新：{{ problem.title.replace(/。$/, '') }}（<CodeLink :code="problem.code" />），以下为更新前的数据。</p>
-        <ul v-if="narrow && rows.length" class="cards">
-          <li v-for="(row, at) in rows" :key="at" :class="[rowClass?.(row), { openable }]" @click="open(row)">
-            <div class="first">
-              <slot :name="`cell-${first.key}`" :row="row">
-                <RouterLink v-if="rowPath && !$slots.drawer" :to="rowPath(row)" @click.stop><ListCell :column="first" :row="row" /></RouterLink>
-                <button v-else-if="openable" type="button" class="as-link" @click.stop="open(row)"><ListCell :column="first" :row="row" /></button>
-                <ListCell v-else :column="first" :row="row" />
-              </slot>
-            </div>
-            <dl>
-              <div v-for="column in otherColumns.slice(0, CARD_COLUMNS)" :key="column.key">
-                <dt>{{ headOf(column) }}</dt><dd><slot :name="`cell-${column.key}`" :row="row"><ListCell :column="column" :row="row" /></slot></dd>
-              </div>
-            </dl>
-            <RowStep v-if="showsSteps && stepOf(row)" :step="stepOf(row)" :urgent="isMostUrgent(row)" />
-            <div v-if="$slots['row-actions']" class="row-actions" @click.stop><slot name="row-actions" :row="row" :reload="load.reload" /></div>
-          </li>
-        </ul>
-        <el-table v-else v-loading="load.loading.value && !load.data.value" :data="rows" :row-key="rowKey" :height="hasFew ? undefined : '100%'"
-          :size="density" :show-header="!isEmpty" :default-sort="order" :class="{ openable }" :row-class-name="({ row }: { row: Row }) => classOf(row)"
-          @sort-change="onSortChange" @row-click="open">
-          <!-- The library tries each column out with an empty row of index -1. -->
-          <el-table-column v-if="hasTicks" key="ticks" width="42" fixed="left" class-name="tick no-print">
-            <template #header>
-              <el-checkbox :model-value="ticking.whole" :indeterminate="ticking.onPage > 0 && !ticking.whole" :disabled="!rows.length || many.running"
-                aria-label="选择所有行" @change="on => tick(rows, Boolean(on))" />
-            </template>
-            <template #default="{ row, $index }">
-              <div v-if="$index >= 0" @click.stop>
-                <el-checkbox :model-value="many.has(idOf(row))" :disabled="many.running" aria-label="选择当前行" @change="on => tick([row], Boolean(on))" />
-              </div>
-            </template>
-          </el-table-column>
-          <el-table-column :key="first.key" :prop="first.key" :label="headOf(first)" :width="first.width" :min-width="widths[first.key]"
-            fixed="left" :sortable="sortKey(first) ? 'custom' : false" :sort-orders="sortOrdersOf(first)" show-overflow-tooltip>
-            <template #default="{ row, $index }">
-              <slot v-if="$index >= 0" :name="`cell-${first.key}`" :row="row">
-                <RouterLink v-if="rowPath && !$slots.drawer" :to="rowPath(row)" @click.stop><ListCell :column="first" :row="row" /></RouterLink>
-                <button v-else-if="openable" type="button" class="as-link" @click.stop="open(row)"><ListCell :column="first" :row="row" /></button>
-                <ListCell v-else :column="first" :row="row" />
-              </slot>
-              <StepSentence v-if="hasFew && $index >= 0" :step="stepOf(row)" />
-            </template>
-          </el-table-column>
-          <el-table-column v-for="column in otherColumns" :key="column.key" :prop="column.key" :label="headOf(column)"
-            :width="column.width" :min-width="widths[column.key]" :align="isFigure(column) ? 'right' : 'left'"
-            :sortable="sortKey(column) ? 'custom' : false" :sort-orders="sortOrdersOf(column)" show-overflow-tooltip
-            :class-name="isFigure(column) ? 'number' : ''">
-            <template #default="{ row, $index }">
-              <slot v-if="$index >= 0" :name="`cell-${column.key}`" :row="row"><ListCell :column="column" :row="row" /></slot>
-            </template>
-          </el-table-column>
-          <el-table-column v-if="hasVerdicts" key="verdict" :label="`能否${many.chosen?.word}`" :width="VERDICT_WIDTH" fixed="right" show-overflow-tooltip>
-            <template #default="{ row, $index }"><BulkResult v-if="$index >= 0" :verdict="many.verdict(idOf(row))" /></template>
-          </el-table-column>
-          <el-table-column v-if="showsSteps" key="step" label="下一步" :width="STEP_WIDTH" fixed="right" show-overflow-tooltip>
-            <template #default="{ row, $index }">
-              <RowStep v-if="$index >= 0 && (!hasFew || stepOf(row)?.mine)" :step="stepOf(row)" :urgent="isMostUrgent(row)" />
-            </template>
-          </el-table-column>
-          <el-table-column v-if="$slots['row-actions']" label="操作" width="130" fixed="right" class-name="no-print">
-            <template #default="{ row, $index }">
-              <div v-if="$index >= 0" class="row-actions" @click.stop><slot name="row-actions" :row="row" :reload="load.reload" /></div>
-            </template>
-          </el-table-column>
+        <ListCards v-if="narrow && rows.length" v-bind="rowProps" @open="open">
+          <template #default="{ column, row }"><slot :name="`cell-${column.key}`" :row="row"><LinkedCell v-bind="cellOf(column, row)" /></slot></template>
+          <template v-if="$slots['row-actions']" #actions="{ row }">
+            <div class="row-actions" @click.stop><slot name="row-actions" :row="row" :reload="load.reload" /></div>
+          </template>
+        </ListCards>
+        <ListTable v-else v-model:sort="sorted" v-loading="load.loading.value && !load.data.value" v-bind="rowProps" :row-key="rowKey" :widths="widths"
+          :first-sort="firstSort" :ticks="hasTicks ? ticks : undefined" :has-few="hasFew" :size="density" :show-header="!isEmpty" @open="open">
+          <template #default="{ column, row }"><slot :name="`cell-${column.key}`" :row="row"><LinkedCell v-bind="cellOf(column, row)" /></slot></template>
+          <template v-if="$slots['row-actions']" #actions="{ row }">
+            <div class="row-actions" @click.stop><slot name="row-actions" :row="row" :reload="load.reload" /></div>
+          </template>
           <template #empty>
             <el-skeleton v-if="!load.data.value" :rows="5" animated class="bones" />
             <EmptyState v-else-if="filtered" kind="nothing-found" title="暂无符合条件的记录"
@@ -417,7 +297,7 @@ defineExpose({ reload: load.reload, filter, state, rows })
               <PageButton v-if="empty?.from" :to="empty.from" />
             </EmptyState>
           </template>
-        </el-table>
+        </ListTable>
       </div>
     </div>
     <footer v-show="!isEmpty" class="foot">
@@ -437,7 +317,7 @@ defineExpose({ reload: load.reload, filter, state, rows })
         </el-button>
       </template>
       <slot name="bulk" :rows="selected()" :reload="afterBulk" />
-      <el-button v-if="ticking.acts && many.things.length <= MOST_EXPORTED" @click="exportTicked">导出所选</el-button>
+      <el-button v-if="ticking.acts && many.things.length <= MOST_EXPORTED" @click="saveTicked(many.things.map(thing => thing.id))">导出所选</el-button>
     </BulkBar>
     <ListSheet v-if="sheet" :sheet="sheet" @printed="sheet = undefined">
       <!-- The columns of a list that is not declared may hold codes that only their slots put into words. -->
@@ -463,41 +343,19 @@ defineExpose({ reload: load.reload, filter, state, rows })
 }
 .head { display: flex; flex-wrap: wrap; align-items: center; gap: var(--gap-2) var(--gap-4); padding: var(--gap-2) var(--gap-4); }
 .bar { display: flex; flex-wrap: wrap; gap: 0 var(--gap-4); padding: 0 var(--gap-4); border-bottom: 1px solid var(--line); }
-.filters { display: flex; flex: 1 1 auto; flex-wrap: wrap; gap: var(--gap-2); align-items: center; min-width: 0; padding: 5px 0; }
-.filters:empty { display: none; }
-.states + .filters, .states + .filters .behind { justify-content: flex-end; }
-.filters .search { flex: 1 1 200px; width: 200px; max-width: 256px; }
-.behind { display: flex; flex-basis: 100%; flex-wrap: wrap; gap: var(--gap-2); }
 .purpose { flex: 1 1 200px; }
-.filters :deep(.el-select) { width: 132px; }
-.filters :deep(.el-checkbox) { margin-right: var(--gap-2); }
 .actions { display: flex; flex-wrap: wrap; gap: var(--gap-2); align-items: center; }
 .tools { display: flex; }
 .tools :deep(.el-button) { padding: 8px; border-color: transparent; }
 .head :deep(.el-button + .el-button) { margin-left: 0; }
 .table { position: relative; flex: 1; min-height: 340px; }
 .table.ticked { min-height: 150px; }
-.table :deep(.el-table--default .el-table__cell) { padding: 6px 0; }
-.table :deep(.tick .cell), .table :deep(.tick .el-checkbox) { display: flex; height: 23px; }
-.table :deep(.el-table__row.cannot) { --el-table-tr-bg-color: #fdf6e3; }
 .fill { position: absolute; top: 0; right: 0; bottom: 0; left: 0; display: flex; flex-direction: column; }
-.fill .el-table { flex: 1; min-height: 0; }
-/* A few rows take the room that they need, and are written out in full. */
 .few { flex: none; }
 .few .table { min-height: 0; }
 .few .fill { position: static; }
-.few .fill .el-table { flex: none; height: auto !important; }
-.few .table :deep(.el-table__body .el-table__cell) { padding: 12px 0; }
-.few .table :deep(.el-table__body .cell) { white-space: normal; }
-.few :deep(.caret-wrapper) { display: none; }
 .measuring :deep(.cell) { width: max-content !important; }
-.openable :deep(.el-table__row), li.openable { cursor: pointer; }
-.cards { flex: 1; min-height: 0; margin: 0; padding: 0; overflow: auto; list-style: none; }
-.cards li { padding: var(--gap-3) var(--gap-4); border-bottom: 1px solid var(--line); }
-.cards .first { margin-bottom: 4px; font-size: 15px; font-weight: 600; overflow-wrap: anywhere; }
-.cards .first .as-link { font-weight: 600; white-space: normal; }
-.cards dl { margin: 0; } .cards dl > div { display: flex; gap: var(--gap-3); padding: 1px 0; font-size: 14px; }
-.cards dt { flex: none; width: 84px; color: var(--ink-2); } .cards dd { margin: 0; min-width: 0; overflow-wrap: anywhere; }
+.table :deep(.openable) { cursor: pointer; }
 .only-printed { display: none; }
 @media print { .list-page { page: sideways; } .only-printed { display: block; } }
 .stale { padding: 6px var(--gap-4); background: #fdf6e3; color: var(--near-text); }
@@ -509,6 +367,5 @@ defineExpose({ reload: load.reload, filter, state, rows })
   min-height: 41px; padding: var(--gap-2) var(--gap-4); border-top: 1px solid var(--line);
 }
 .foot .el-pagination { flex-wrap: wrap; justify-content: flex-end; row-gap: var(--gap-2); }
-.as-link { max-width: 100%; overflow: hidden; text-overflow: ellipsis; text-align: left; }
 .full { margin-bottom: var(--gap-3); text-align: right; }
 </style>

@@ -23,11 +23,8 @@ export function dueWord(due: Instant, now: number) {
   return text + (text.includes(':') ? ' 前' : /^[今明]天$/.test(text) ? '内' : '前')
 }
 
-/** Whether a step is a right that may be left unused. Rows of lists know only the name of their step; the turns of a page say so themselves. */
-export const isRight = (step: string) => step === '提出异议'
-
 /** The words before a turn's step. A step without an action may be no verb, so it follows a colon. */
-export function leadIn(turn: Pick<Turn, 'mine' | 'who' | 'dueAt' | 'act' | 'step' | 'optional'> & { optional?: boolean }, now: number) {
+export function leadIn(turn: Pick<Turn, 'mine' | 'who' | 'dueAt' | 'act' | 'step' | 'optional'>, now: number) {
   const isLate = turn.dueAt !== null && deadlineEnd(turn.dueAt) < now
   if (turn.optional) return `${turn.mine ? '您' : turn.who}可以${turn.dueAt && !isLate ? `在${dueWord(turn.dueAt, now)}` : ''}`
   const opening = (turn.mine ? '请您' : `待${turn.who}`) + (!turn.dueAt ? '' : !isLate ? `在${dueWord(turn.dueAt, now)}` : turn.mine ? '尽快' : '')

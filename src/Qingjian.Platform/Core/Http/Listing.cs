@@ -119,7 +119,8 @@ public sealed record RowCells(IReadOnlyDictionary<string, object?> Values, IRead
 /// <param name="DueAt">When the step is due.</param>
 /// <param name="Mine">The step is in the caller's 待办, and does not usually fall to another post.</param>
 /// <param name="Awaited">Who is to take a step that is not the caller's; empty where nobody can be named.</param>
-public sealed record RowStep(string Step, string Type, string Path, DateTimeOffset? DueAt, bool Mine, IReadOnlyList<string> Awaited);
+/// <param name="Optional">The step is a right that may be left unused.</param>
+public sealed record RowStep(string Step, string Type, string Path, DateTimeOffset? DueAt, bool Mine, IReadOnlyList<string> Awaited, bool Optional);
 
 /// <summary>Orders by name: the only fields a list may be sorted by.</summary>
 /// <param name="defaultOrder">The order of a list nobody has sorted, <c>-</c> in front for descending; the first entry when null.</param>
@@ -163,7 +164,7 @@ public static class Listing
     }
 
     // If a search finds few rows, the counts and the page query only these rows, by id.
-    private static async Task<IQueryable<T>> NarrowToFoundIds<T>(this IQueryable<T> rows, CancellationToken ct)
+    internal static async Task<IQueryable<T>> NarrowToFoundIds<T>(this IQueryable<T> rows, CancellationToken ct)
     {
         const int few = 1_000;
         if (TieBreaker<T>.TextId is not { } id)

@@ -8,12 +8,17 @@ namespace Qingjian.Platform.Core.Lists;
 /// query, the filter, the cancellation token, or a service.</summary>
 internal sealed class ListCall(ListQuery query, object filter, IServiceProvider services, CancellationToken ct)
 {
-    public ListQuery Query { get; private set; } = query;
+    // The order by deadline is applied on top of the list's default order, so no source has to know it.
+    public ListQuery Query { get; private set; } = query.Sort == UnfinishedRows.Order ? query with { Sort = null } : query;
+    public bool IsByDeadline { get; } = query.Sort == UnfinishedRows.Order;
     public CancellationToken Cancellation => ct;
     public IServiceProvider Services => services;
 
     /// <summary>Only the rows that wait for the caller are asked for.</summary>
     public bool OnlyWaiting { get; init; }
+
+    /// <summary>The caller is a page, which shows the number of unfinished rows beside its other tabs.</summary>
+    public bool CountsUnfinished { get; init; }
 
     public async Task AddRenamedIds()
     {

@@ -10,6 +10,15 @@ public sealed partial class ListDefinition<T, TRow>
     private async Task<Outcome<ExportRows>> ReadAll(Delegate from, Tabs<T> declaredTabs, string[]? ticked, ListCall call)
     {
         var (found, tabs, query) = await CallSource(from, declaredTabs, call);
+        var unfinished = query.State == UnfinishedRows.Tab ? await FindUnfinished(found, from, call) : null;
+        if (!(await ReadRows(found, unfinished?.AddTab(tabs) ?? tabs, query, ticked, call)).Try(out var all, out var why))
+            return why;
+        // Only the unfinished rows are few enough to be sorted in memory. Other exports keep the default order.
+        return unfinished is null || !call.IsByDeadline ? all : new ExportRows([.. all.Rows.OrderBy(row => unfinished.GetDeadline(GetRowId(row)))]);
+    }
+
+    private async Task<Outcome<ExportRows>> ReadRows(object? found, Tabs<T> tabs, ListQuery query, string[]? ticked, ListCall call)
+    {
         var ct = call.Cancellation;
         if (ticked is not null && found is IQueryable<T> all && RowsOf is null && Listing.TieBreaker<T>.TextId is { } id)
             found = all.Where(id.Is(each => EF.Parameter(ticked).Contains(each)));

@@ -15,7 +15,9 @@ public sealed partial class ListDefinition<T, TRow>
     private async Task<Outcome<Page<TRow>>> ReadPage(Delegate from, Tabs<T> declaredTabs, ListCall call)
     {
         var (found, tabs, query) = await CallSource(from, declaredTabs, call);
-        var ct = call.Cancellation;
+        var (unfinished, ct) = (await FindUnfinished(found, from, call), call.Cancellation);
+        tabs = unfinished?.AddTab(tabs) ?? tabs;
+        var byDeadline = call.IsByDeadline ? unfinished : null;
         switch (found)
         {
             case Refusal why:
@@ -23,23 +25,21 @@ public sealed partial class ListDefinition<T, TRow>
             case Page<T> ownPage:
                 return ownPage.ConvertRows(await BuildRows(ownPage.Items, call));
             case IQueryable<T> rows when ToRows is null:
-                return await (
-                    tabs.IsEmpty
-                        ? ApplyFilters(rows, query).ToPage(query, GetOrders(query), View, ct)
-                        : ApplyFilters(rows, query).ToPage(query, GetOrders(query), tabs, View, ct)
-                );
+                return await TakePage(ApplyFilters(rows, query), View, GetRowId);
             case IQueryable<T> rows:
-                var entities = await (
-                    tabs.IsEmpty
-                        ? ApplyFilters(rows, query).ToPage(query, GetOrders(query), ct)
-                        : ApplyFilters(rows, query).ToPage(query, GetOrders(query), tabs, ct)
-                );
+                var entities = await TakePage(ApplyFilters(rows, query), entity => entity, entity => GetCompiled(Listing.TieBreaker<T>.TextId!)(entity));
                 return entities.ConvertRows(await BuildRows(entities.Items, call));
             default:
                 var all = ApplyFilters((IEnumerable<T>)found!, query);
-                var page = ApplyTabAndSort(all, tabs, query).ToPage(query, tabs.IsEmpty ? null : tabs.CountInMemory(all));
+                var sorted = ApplyTabAndSort(all, tabs, query);
+                var page = (byDeadline?.SortByDeadline(sorted) ?? sorted).ToPage(query, tabs.IsEmpty ? null : tabs.CountInMemory(all));
                 return page.ConvertRows(await BuildRows(page.Items, call));
         }
+
+        Task<Page<TView>> TakePage<TView>(IQueryable<T> rows, Expression<Func<T, TView>> select, Func<TView, string> idOf) =>
+            byDeadline is not null ? byDeadline.ToPageByDeadline(rows, query, GetOrders(query), tabs, select, idOf, ct)
+            : tabs.IsEmpty ? rows.ToPage(query, GetOrders(query), select, ct)
+            : rows.ToPage(query, GetOrders(query), tabs, select, ct);
     }
 
     private static async Task<(object? Found, Tabs<T> Tabs, ListQuery Query)> CallSource(Delegate from, Tabs<T> declaredTabs, ListCall call)

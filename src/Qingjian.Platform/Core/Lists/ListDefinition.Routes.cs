@@ -73,7 +73,11 @@ public sealed partial class ListDefinition<T, TRow>
                     HttpContext http
                 ) =>
                 {
-                    var call = new ListCall(query, filter, http.RequestServices, http.RequestAborted) { OnlyWaiting = waitsForMe == true };
+                    var call = new ListCall(query, filter, http.RequestServices, http.RequestAborted)
+                    {
+                        OnlyWaiting = waitsForMe == true,
+                        CountsUnfinished = cells == true,
+                    };
                     if (!(await ColumnCipher.ReadForList(() => ReadPage(from, tabs, call))).Try(out var page, out var why))
                         return why;
                     return page with

@@ -1,8 +1,10 @@
+using System.Linq.Expressions;
 using Qingjian.Platform.Core.Http;
 
 namespace Qingjian.Platform.Core.Lists;
 
-// Adds what the inbox knows to a list of entities with a state machine: the next step of each row, and which rows wait for the caller.
+// Adds what the inbox knows to a list of entities with a state machine: the next step of each row, which rows wait for the caller, and which are
+// unfinished.
 public sealed partial class ListDefinition<T, TRow>
 {
     // A source that cuts its own page cannot be narrowed afterwards.
@@ -27,12 +29,22 @@ public sealed partial class ListDefinition<T, TRow>
         };
     }
 
+    private static async Task<UnfinishedRows<T>?> FindUnfinished(object? found, Delegate from, ListCall call)
+    {
+        if (!(call.CountsUnfinished || call.IsByDeadline || call.Query.State == UnfinishedRows.Tab) || !HasSteps(from, call.Services))
+            return null;
+        var isUnderWay = (Expression<Func<T, bool>>)call.Services.GetServices<RowActions>().First(each => each.Thing == typeof(T)).IsUnderWay.Value;
+        return new(isUnderWay, await call.Services.GetRequiredService<INextSteps>().ListOpenSteps(typeof(T), call.Cancellation), found is not IQueryable<T>);
+    }
+
+    private static string GetRowId(TRow row) => (string)RowId!.GetValue(row)!;
+
     private async Task<List<RowCells>> BuildCells(IReadOnlyList<TRow> rows, Delegate from, ListCall call)
     {
         var cells = columns.BuildCells(rows);
         if (rows.Count == 0 || !HasSteps(from, call.Services))
             return cells;
-        List<string> ids = [.. rows.Select(row => (string)RowId!.GetValue(row)!)];
+        List<string> ids = [.. rows.Select(GetRowId)];
         var steps = await call.Services.GetRequiredService<INextSteps>().Find(ids, call.Cancellation);
         return [.. cells.Zip(ids, (cell, id) => cell with { Next = steps.GetValueOrDefault(id) })];
     }

@@ -1,3 +1,4 @@
+using System.Linq.Expressions;
 using Qingjian.Platform.Core.Access;
 using Qingjian.Platform.Core.Http;
 
@@ -22,12 +23,16 @@ public sealed record ShownList(
     /// <summary>The rows have a state machine, and a holder of one of these permissions can run a bulk action on them; null for other lists.</summary>
     public IReadOnlyList<Permission>? Many { get; init; }
 
-    /// <summary>Each row comes with its next step, and <c>waitsForMe=true</c> keeps the rows that wait for the caller.</summary>
+    /// <summary>Each row comes with its next step, and <c>waitsForMe=true</c> keeps the rows that wait for the caller. <c>state=unfinished</c> keeps those
+    /// on which work remains, and <c>sort=deadline</c> puts the earliest deadline of a step first.</summary>
     public bool Steps { get; init; }
 }
 
-/// <summary>The permissions that allow bulk actions on entities of a type.</summary>
-internal sealed record RowActions(Type Thing, IEnumerable<Permission> Duties);
+/// <summary>What a list needs from the state machine of its rows.</summary>
+/// <param name="Thing">The entity type.</param>
+/// <param name="Duties">The permissions that allow bulk actions.</param>
+/// <param name="IsUnderWay">The condition that an entity is in a state that leads on.</param>
+internal sealed record RowActions(Type Thing, IEnumerable<Permission> Duties, Lazy<LambdaExpression> IsUnderWay);
 
 /// <summary>A <see cref="ListColumn{TRow}"/> as the pages get it.</summary>
 /// <param name="Key">Its name in an export's <c>columns</c>.</param>

@@ -54,7 +54,7 @@ public sealed record InboxEntry(string Step, DateTimeOffset Since, WorkGroup? Gr
     /// <summary>Name in camel case of the action that the step leads to, for a page that takes its primary action from the reader's entry.</summary>
     public string? Act { get; init; }
 
-    /// <summary>The step is a right that may be left unused, such as an objection.</summary>
+    /// <summary>The step is a right that may be left unused, such as an objection. It is not counted as work.</summary>
     public bool Optional { get; init; }
 
     /// <summary>Posts with this permission; null where only <see cref="People"/> decide.</summary>
@@ -149,6 +149,7 @@ internal sealed class TurnRow : IRevealsTask
     public DateTimeOffset? DueAt { get; set; }
     public DateTimeOffset? ShowsFrom { get; set; }
     public DateTimeOffset? ShowsUntil { get; set; }
+    public bool IsOptional { get; set; }
 
     public string? RevealedTaskId() => ObjectType == "task" ? ObjectId : null;
 
@@ -200,6 +201,7 @@ internal sealed class TurnRow : IRevealsTask
                 DueAt = entry.Due,
                 ShowsFrom = entry.ShowsFrom,
                 ShowsUntil = entry.ShowsUntil,
+                IsOptional = entry.Optional,
             };
     }
 

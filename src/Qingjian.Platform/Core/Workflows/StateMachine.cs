@@ -1,3 +1,4 @@
+using System.Linq.Expressions;
 using Qingjian.Platform.Core.Access;
 using Qingjian.Platform.Core.Http;
 
@@ -98,6 +99,9 @@ public abstract class StateMachine<T> : IStateMachine
 
     internal abstract string StateLabelOf(T entity);
     internal abstract object StateOf(T entity);
+
+    // An entity is under way if its state is neither a good end nor set aside, and an action leads on from it other than by setting it aside.
+    internal abstract Expression<Func<T, bool>> BuildUnderWayCondition();
 
     // People's actions on the shortest way to a good state. The way begins with an awaited action; without one it is given only if there is no choice.
     internal abstract IReadOnlyList<ComingStage> FindWayAhead(T entity, IReadOnlyList<string> awaitedActs);
@@ -288,6 +292,17 @@ public sealed class StateMachine<T, TState> : StateMachine<T>
     internal override string StateLabelOf(T entity) => entity.State.InChinese();
 
     internal override object StateOf(T entity) => entity.State;
+
+    internal override Expression<Func<T, bool>> BuildUnderWayCondition()
+    {
+        var entity = Expression.Parameter(typeof(T));
+        var tests =
+            from state in Enum.GetValues<TState>()
+            where state.ToneOf() is not (Tone.Good or Tone.Paused or Tone.Plain)
+            where Actions.Exists(row => row.Starts.Contains(state) && row.Targets.Cast<TState>().Any(to => !to.Equals(state) && to.ToneOf() != Tone.Paused))
+            select Expression.Equal(Expression.Property(entity, nameof(IStateful<>.State)), Expression.Constant(state));
+        return Expression.Lambda<Func<T, bool>>(tests.Aggregate((Expression)Expression.Constant(false), Expression.OrElse), entity);
+    }
 
     internal override IReadOnlyList<ComingStage> FindWayAhead(T entity, IReadOnlyList<string> awaitedActs)
     {

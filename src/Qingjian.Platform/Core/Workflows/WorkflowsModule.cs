@@ -32,7 +32,7 @@ public static class WorkflowsModule
             .AddSingleton(ReadKnownValues.CreateReader(stateMachine))
             .AddSingleton(EntityLookup.CreateFor(stateMachine))
             .AddSingleton<IBulkActions>(new BulkActions<T>(stateMachine))
-            .AddSingleton(new RowActions(typeof(T), new BulkActions<T>(stateMachine).Duties))
+            .AddSingleton(new RowActions(typeof(T), new BulkActions<T>(stateMachine).Duties, new(stateMachine.BuildUnderWayCondition)))
             .AddSingleton(new InboxEntriesOf((scope, ct) => WriteMissingTurns.Turns<T>(scope.GetRequiredService<TDb>(), ct)));
         return services.AddScoped(scope => new Workflow<T>(
             scope.GetRequiredService<TDb>(),

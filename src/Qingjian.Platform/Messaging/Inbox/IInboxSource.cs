@@ -46,6 +46,9 @@ public sealed record InboxItem(
     /// <summary>The caller may do it, but it is usually done by another post. Such lines come last, and the badge leaves them out.</summary>
     public bool OfAnotherPost { get; init; }
 
+    /// <summary>The step is a right that may be left unused, and the badge leaves it out.</summary>
+    public bool Optional { get; init; }
+
     /// <summary>The matter does not wait for this step, so any other step of the matter leads its row.</summary>
     [JsonIgnore]
     public bool IsIncidental { get; init; }

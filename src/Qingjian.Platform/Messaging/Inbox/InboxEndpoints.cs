@@ -69,7 +69,8 @@ internal static class InboxEndpoints
                 open[InboxBox.Extended],
                 open[InboxBox.Copied],
                 open[InboxBox.Overdue],
-                ofOthers
+                ofOthers,
+                open[InboxBox.Todo] == 0 ? 0 : await inbox.CountOptional(ct)
             )
         );
     }
@@ -97,10 +98,11 @@ internal static class InboxEndpoints
 
     /// <summary>Lines in each box that holds open work.</summary>
     /// <param name="OfOthers">The number of 待办 lines that usually fall to another post.</param>
-    internal sealed record OpenCounts(int Todo, int Urged, int Returned, int Forwarded, int Extended, int Copied, int Overdue, int OfOthers)
+    /// <param name="Optional">The number of 待办 lines that may be left undone.</param>
+    internal sealed record OpenCounts(int Todo, int Urged, int Returned, int Forwarded, int Extended, int Copied, int Overdue, int OfOthers, int Optional)
     {
         /// <summary>The caller's own work, which is the number that every page shows as 待办.</summary>
-        public int Own => Todo - OfOthers;
+        public int Own => Todo - OfOthers - Optional;
     }
 
     /// <summary>Lines per box.</summary>

@@ -37,7 +37,8 @@ internal sealed class InboxEntryGroups
         string People,
         string Not,
         string Roles,
-        string? Unit
+        string? Unit,
+        bool IsOptional
     );
 
     /// <summary>The times are copied beside the row, so that counting need not dereference the row.</summary>
@@ -118,7 +119,7 @@ internal sealed class InboxEntryGroups
     private static string[] PeopleOf(TurnRow row) => row.People.Length == 0 ? [Anybody] : row.People.Split('|', StringSplitOptions.RemoveEmptyEntries);
 
     private static Address AddressOf(TurnRow row) =>
-        new(row.Box, row.ObjectType, row.Kind, row.Division, row.Duty, row.People, row.NotPeople, row.Roles, row.OrganisationId);
+        new(row.Box, row.ObjectType, row.Kind, row.Division, row.Duty, row.People, row.NotPeople, row.Roles, row.OrganisationId, row.IsOptional);
 
     private HashSet<EntryGroup> GroupsOf(string person) => groupsByPerson.TryGetValue(person, out var own) ? own : groupsByPerson[person] = [];
 

@@ -12,21 +12,43 @@ internal sealed class NextSteps(PlatformDb db, StoredInbox inbox, IEnumerable<En
 {
     private const string TaskType = "task";
 
-    public Task<List<string>> ListWaitingIds(Type entity, CancellationToken ct) => inbox.ListOwnIds(stores.First(each => each.EntityType == entity).Type, ct);
+    // People from outside the bureau learn only their own steps.
+    private bool SeesOthers => db.Caller is { EnterpriseId: null, IsOutside: false, SeesOnlyOwnReports: false };
+
+    public async Task<List<string>> ListWaitingIds(Type entity, CancellationToken ct) =>
+        [.. (await inbox.ListOwn(TypeOf(entity), ct)).Select(row => row.ObjectId).Distinct()];
+
+    public async Task<List<OpenStep>> ListOpenSteps(Type entity, CancellationToken ct)
+    {
+        var (type, area, now) = (TypeOf(entity), db.Caller.Division, db.Now);
+        if (!SeesOthers)
+            return (await inbox.ListOwn(type, ct)).ConvertAll(row => new OpenStep(row.ObjectId, row.DueAt, HasBegun: true, row.DueAt < now));
+        var rows = await db.Set<TurnRow>()
+            .Where(row => row.Box == InboxBox.Todo && row.ObjectType == type && !row.IsOptional)
+            .Where(row => (row.ShowsUntil == null || row.ShowsUntil > now) && (row.Division.StartsWith(area) || area.StartsWith(row.Division)))
+            .Select(row => new
+            {
+                row.ObjectId,
+                row.DueAt,
+                row.ShowsFrom,
+            })
+            .ToListAsync(ct);
+        return [.. from row in rows let hasBegun = !(row.ShowsFrom > now) select new OpenStep(row.ObjectId, row.DueAt, hasBegun, hasBegun && row.DueAt < now)];
+    }
+
+    private string TypeOf(Type entity) => stores.First(each => each.EntityType == entity).Type;
 
     public async Task<Dictionary<string, RowStep>> Find(List<string> ids, CancellationToken ct)
     {
-        var (me, now) = (db.Caller, db.Now);
+        var now = db.Now;
         var entries = (await LoadEntries(ids, ct)).OrderBy(row => row.Ordinal).ThenBy(row => row.ObjectId, StringComparer.Ordinal).ToList();
         var current = entries.FindAll(row => !(row.ShowsFrom > now) && !row.HasLapsed(now));
-        // People from outside the bureau learn only their own steps.
-        var seesOthers = me is { EnterpriseId: null, IsOutside: false, SeesOnlyOwnReports: false };
         Dictionary<string, TurnRow> own = [],
             others = [];
         foreach (var id in ids)
             if (current.Find(row => row.ObjectId == id && IsOwn(row)) is { } mine)
                 own[id] = mine;
-            else if (seesOthers && FindAwaited(id) is { } awaited)
+            else if (SeesOthers && FindAwaited(id) is { } awaited)
                 others[id] = awaited;
         db.RecordTaskReads(own.Values.Concat(others.Values).Select(row => row.RevealedTaskId()).OfType<string>());
         var posts = await LoadPosts([.. others.Values], ct);
@@ -88,5 +110,6 @@ internal sealed class NextSteps(PlatformDb db, StoredInbox inbox, IEnumerable<En
         return row is { EnterpriseId: not null, Duty: { } duty } && Permissions.Of(Role.Enterprise).Contains(duty) ? ["企业"] : [];
     }
 
-    private static RowStep ToStep(TurnRow row, bool mine, List<string> awaited) => new(row.Step, row.ObjectType, row.Path, row.DueAt, mine, awaited);
+    private static RowStep ToStep(TurnRow row, bool mine, List<string> awaited) =>
+        new(row.Step, row.ObjectType, row.Path, row.DueAt, mine, awaited, row.IsOptional);
 }

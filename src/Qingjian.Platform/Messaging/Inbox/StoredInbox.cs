@@ -46,6 +46,12 @@ internal sealed class StoredInbox(PlatformDb db, CachedInbox cache)
         : await FindCached(InboxBox.Todo, kind: null, 1, ct) is { } groups ? groups.Where(pile => IsOfOthers(pile.First[0])).Sum(pile => pile.Count)
         : await QueryBox(InboxBox.Todo).CountAsync(BuildOtherPostFilter(), ct);
 
+    /// <summary>Counts the lines of the caller's 待办 that may be left undone.</summary>
+    public async Task<int> CountOptional(CancellationToken ct) =>
+        await FindCached(InboxBox.Todo, kind: null, 1, ct) is { } groups
+            ? groups.Where(pile => pile.First[0].IsOptional).Sum(pile => pile.Count)
+            : await QueryBox(InboxBox.Todo).CountAsync(row => row.IsOptional, ct);
+
     /// <summary>At most <paramref name="max"/> lines of a box: those of his own post and due first, for 已办 the latest; and how many there are.</summary>
     /// <param name="box">The box.</param>
     /// <param name="kind">Only this kind of matter; null for all.</param>
@@ -96,11 +102,11 @@ internal sealed class StoredInbox(PlatformDb db, CachedInbox cache)
         (reader.May(Permission.TriageClues) || reader.May(Permission.CheckOrders))
         && IsOfAnotherPost(row, reader.May(Permission.DispatchTasks), reader.DivisionCode);
 
-    /// <summary>Ids of the entities of a type in the caller's 待办, without those that usually fall to another post.</summary>
-    public async Task<List<string>> ListOwnIds(string type, CancellationToken ct)
+    /// <summary>The caller's 待办 for entities of a type, without the optional steps and those that usually fall to another post.</summary>
+    public async Task<List<TurnRow>> ListOwn(string type, CancellationToken ct)
     {
         var rows = await db.LoadUnrecorded(QueryOpen().Where(row => row.Box == InboxBox.Todo && row.ObjectType == type), ct);
-        return [.. rows.Where(row => !FallsToAnotherPost(row, db.Caller)).Select(row => row.ObjectId).Distinct()];
+        return rows.FindAll(row => !row.IsOptional && !FallsToAnotherPost(row, db.Caller));
     }
 
     /// <summary>The caller's own steps that begin after now and by the given instant, the earliest first. Each line arrives when its step begins. A step that
@@ -197,6 +203,7 @@ internal sealed class StoredInbox(PlatformDb db, CachedInbox cache)
             Group = row.GetSection(),
             Type = row.ObjectType,
             OfAnotherPost = MayActForOthers && IsOfOthers(row),
+            Optional = row.IsOptional,
         };
 
     /// <summary>Whether a box holds what the caller has handled, the latest first.</summary>

@@ -57,6 +57,10 @@ internal sealed class WholeInbox(StoredInbox turns, IEnumerable<IInboxSource> so
         return (counts, ofOthers);
     }
 
+    /// <summary>How many rows of 待办 may be left undone.</summary>
+    public async Task<int> CountOptional(CancellationToken ct) =>
+        await turns.CountOptional(ct) - (await JoinMatters(InboxBox.Todo, kind: null, ct)).Followers.Count(item => item.Optional);
+
     private async Task<InboxSlice> ReadHistory(InboxBox box, string? kind, int max, CancellationToken ct)
     {
         var (mine, others) = (await turns.Read(box, kind, max, ct), await ReadPastSources(box, kind, ct));

@@ -49,6 +49,19 @@ public abstract class RowStepTests(HostFixture host)
         export.ShouldContain("北门");
         export.ShouldNotContain("东门");
 
+        var unfinished = await lead.Read("/api/complaints?state=unfinished&sort=deadline&cells=true");
+        unfinished.Each("items", "id").ShouldBe([fresh, dispatched], ignoreOrder: true);
+        unfinished.GetProperty("counts").GetProperty("unfinished").GetInt32().ShouldBe(2);
+        unfinished.GetProperty("counts").GetProperty("declined").GetInt32().ShouldBe(1);
+        unfinished.Each("items", "id")[0].ShouldBe(fresh, "its acceptance is due before the answer to the other");
+        List<string> paged = [];
+        for (var page = 1; page <= 4; page++)
+            paged.AddRange((await lead.Read($"/api/complaints?sort=deadline&size=1&page={page}")).Each("items", "id"));
+        paged.ShouldBe([fresh, dispatched, declined], "the finished rows follow, although this one is the latest");
+        var unfinishedExport = await lead.GetStringAsync("/api/complaints/export?state=unfinished&sort=deadline&format=csv");
+        unfinishedExport.IndexOf("北门", StringComparison.Ordinal).ShouldBeInRange(0, unfinishedExport.IndexOf("南门", StringComparison.Ordinal));
+        unfinishedExport.ShouldNotContain("东门");
+
         async Task<string> Enter(string place)
         {
             var order = new

@@ -52,6 +52,11 @@ public abstract class CreditTests(HostFixture host)
         (await lead.PostAsJsonAsync($"{path}/publish", new { version = 1 }).Refused()).Problem.Text("title").ShouldContain("2027年1月19日以前可以提出异议");
         var turn = (await firm.Read(path)).GetProperty("progress").GetProperty("turns").EnumerateArray().ShouldHaveSingleItem();
         (turn.Text("step"), turn.GetProperty("optional").GetBoolean()).ShouldBe(("提出异议", true));
+        (await firm.Read("/api/credit-ratings?cells=true")).GetProperty("cells")[0].GetProperty("next").GetProperty("optional").GetBoolean().ShouldBeTrue();
+        (await firm.Read("/api/credit-ratings?waitsForMe=true")).GetProperty("total").GetInt32().ShouldBe(0);
+        var (badge, todo) = (await firm.Read("/api/inbox/open"), (await firm.Read("/api/inbox")).GetProperty("items").EnumerateArray().ToList());
+        todo.Where(item => item.GetProperty("optional").GetBoolean()).ShouldHaveSingleItem().Id().ShouldBe(rating.Id());
+        badge.GetProperty("own").GetInt32().ShouldBe(todo.Count - 1);
         await firm.PostAsJsonAsync($"{path}/object", new { version = 1, reason = "当日为标准气校准" }).Done();
         (await engineer.Take(path, "withdraw-objection", new { reason = "选错了企业" }).Code()).ShouldBe("rating-objection-own");
         using var officer = await host.As(Role.SupervisionOfficer, "611000");

@@ -14,6 +14,8 @@ export interface PlainPages<Row = ShownRow> {
   begins?: { word: string, permission: string, next?: string }
   /** What the list is for and the first step, shown while it is empty. */
   empty?: Empty
+  /** The tab that the list opens on, as in `ListPage`. */
+  opensAt?: string
   /** Shown below the fields on the detail page. */
   hint?: string
   /** How the buttons look, by act. */
@@ -21,11 +23,12 @@ export interface PlainPages<Row = ShownRow> {
 }
 
 /** The list and the detail page of an entity, made from the columns that the server declares: `/api/passes` is shown at `/passes` and `/passes/:id`. */
-export function generatedRoutes<P extends ShownPath>(path: P, meta: RouteMeta, { name, begins, empty, hint, looks }: PlainPages<RowOf<P>> = {}): FeatureRoutes {
+export function generatedRoutes<P extends ShownPath>(path: P, meta: RouteMeta, pages: PlainPages<RowOf<P>> = {}): FeatureRoutes {
+  const { name, begins, empty, opensAt, hint, looks } = pages
   const at = path.slice('/api'.length)
   const { title, permission } = meta
   return [
-    { path: at, component: () => import('./GeneratedList.vue'), props: { path, at, begins, empty }, meta },
+    { path: at, component: () => import('./GeneratedList.vue'), props: { path, at, begins, empty, opensAt }, meta },
     { path: `${at}/:id`, component: () => import('./GeneratedDetail.vue'), props: { path, kind: title, name, hint, looks }, meta: { title, permission } },
   ]
 }

@@ -5,11 +5,10 @@ import { useInbox, waitingAt } from '@/features/platform/inbox/boxes'
 import { isLate } from '@/features/platform/workbench/rows'
 import { useMenu } from '@/frame/menu'
 import { ownHeadings } from '@/frame/ownHeadings'
-import SectionLinks from '@/frame/SectionLinks.vue'
 import { useNow } from '../useNow'
 
-/** Names a list once. At the top of a page it also says what waits for the user, or else which states are pressing, and the sister pages follow it. */
-const props = defineProps<{ title: string, hasSteps: boolean, pressing: string[] }>()
+/** Names a list once. At the top of a page it also says what waits for the user, or else how much work remains. */
+const props = defineProps<{ title: string, hasSteps: boolean, pressing: string[], counts?: Readonly<Record<string, number>> | null }>()
 
 const [route, inbox, now, { here }] = [useRoute(), useInbox(), useNow(), useMenu()]
 const root = ref<HTMLElement>()
@@ -28,8 +27,10 @@ const lateCount = computed(() => countOf(waiting.value.filter(item => isLate(ite
     <RouterLink v-if="leadsPage && here.whole" :to="here.whole.path" class="whole no-print">{{ here.whole.title }} ›</RouterLink>
     <h1>{{ title }}</h1>
     <p v-if="waiting.length" class="no-print">{{ countOf(waiting) }} 件待您办理<em v-if="lateCount">，其中 {{ lateCount }} 件已逾期</em></p>
+    <p v-else-if="leadsPage && counts?.unfinished !== undefined" class="no-print remaining">
+      {{ counts.unfinished ? `${counts.unfinished} 件未办结` : '均已办结' }}<em v-if="counts.lateStep">，其中 {{ counts.lateStep }} 件已逾期</em>
+    </p>
     <p v-else-if="leadsPage && pressing.length" class="no-print pressing">{{ pressing.slice(0, 2).join('，') }}</p>
-    <SectionLinks v-if="leadsPage" beside />
   </div>
 </template>
 
@@ -38,6 +39,7 @@ const lateCount = computed(() => countOf(waiting.value.filter(item => isLate(ite
 .whole { color: var(--ink-2); }
 h1 { font-size: 20px; }
 p { margin: 0; color: var(--accent); font-size: 16px; font-weight: 600; }
+.remaining { color: var(--ink-2); }
 .pressing { color: var(--near-text); }
 em { color: var(--overdue-text); font-style: normal; }
 </style>

@@ -1,21 +1,24 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Tone } from '../tone'
-import type { StateTab } from './columns'
+import { countAll, type StateTab } from './columns'
 
-/** The tabs of a list with their counts. A state without rows has a tab only while it is chosen. */
-const props = defineProps<{ tabs: readonly StateTab[], counts?: Readonly<Record<string, number>> | null, toneOf: (key: string) => Tone | undefined }>()
+/** The tabs of a list with their counts. The `opening` tab comes first. A state without rows has a tab only while it is chosen. */
+const props = defineProps<{
+  tabs: readonly StateTab[], counts?: Readonly<Record<string, number>> | null, toneOf: (key: string) => Tone | undefined, opening: string,
+}>()
 const state = defineModel<string>({ required: true })
 
-const countOfAll = computed(() => props.counts?.all ?? props.tabs.reduce((sum, one) => sum + (one.across ? 0 : props.counts?.[one.key] ?? 0), 0))
-const countOf = (key: string) => (key === '' ? countOfAll.value : props.counts?.[key]) ?? 0
-const shownTabs = computed(() => props.tabs.filter(one => !one.hidden && (!props.counts || countOf(one.key) > 0 || one.key === state.value)))
+const countOf = (key: string) => (key === '' ? countAll(props.tabs, props.counts) : props.counts?.[key]) ?? 0
+const shownTabs = computed(() => {
+  const tabs = props.tabs.filter(one => one.key === state.value || (!one.hidden && (!props.counts || countOf(one.key) > 0)))
+  return [...tabs.filter(one => one.key === props.opening), { key: '', word: '全部' }, ...tabs.filter(one => one.key !== props.opening)]
+})
 </script>
 
 <template>
   <div class="states" role="tablist" aria-label="按状态">
-    <button v-for="one in [{ key: '', word: '全部' }, ...shownTabs]" :key="one.key" type="button" role="tab" :aria-selected="state === one.key"
-      @click="state = one.key">
+    <button v-for="one in shownTabs" :key="one.key" type="button" role="tab" :aria-selected="state === one.key" @click="state = one.key">
       {{ one.word }}<span v-if="counts" class="count" :class="countOf(one.key) ? ['some', toneOf(one.key)] : ''">{{ countOf(one.key) }}</span>
     </button>
   </div>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { plainText } from '../format'
-import { isRight, leadIn } from '../progress'
+import { leadIn } from '../progress'
 import { useNow } from '../useNow'
 import { awaitedName, type RowStep } from './declared'
 
@@ -11,7 +11,7 @@ const now = useNow()
 const sentence = computed(() => {
   const { step } = props
   if (!step?.mine && !step?.awaited.length) return step && `下一步：${step.step}`
-  return leadIn({ ...step, act: null, optional: isRight(step.step), who: awaitedName(step) }, now.value) + step.step
+  return leadIn({ ...step, act: null, who: awaitedName(step) }, now.value) + step.step
 })
 </script>
 

@@ -36,6 +36,10 @@ interface Look<Row> {
 /** A tab of a list. An `across` tab has rows of several states, which also appear under their own tabs and are not counted again. */
 export interface StateTab { key: string, word: string, across?: boolean, /** It counts under 全部 and has no button. */ hidden?: boolean }
 
+/** The number of rows under 全部. */
+export const countAll = (tabs: readonly Pick<StateTab, 'key' | 'across'>[], counts?: Readonly<Record<string, number>> | null) =>
+  counts?.all ?? tabs.reduce((sum, one) => sum + (one.across ? 0 : counts?.[one.key] ?? 0), 0)
+
 /** What a list says while it has no rows. */
 export interface Empty {
   title: string
@@ -66,6 +70,7 @@ export function forOnePlant<Row>(columns: Column<Row>[], isDrawnByPage: (key: st
 
 export const isFigure = <Row>({ kind }: Column<Row>) => kind === 'number' || kind === 'money'
 
+export const FIXED_WIDTHS = { ticks: 42, verdict: 210, step: 176, actions: 130 }
 const widths: Partial<Record<CellKind, number>> = { number: 112, money: 116, time: 158, date: 122, state: 96, due: 156 }
 
 /** Room for the head and the usual content, so that neither is cut. */

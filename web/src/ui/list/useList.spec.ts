@@ -7,6 +7,7 @@ import { useDivisions } from '@/frame/divisions'
 import { useList, type ListHow } from './useList'
 
 const asked: URL[] = []
+let counts = {}
 
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
@@ -15,7 +16,7 @@ beforeEach(() => {
   asked.length = 0
   vi.stubGlobal('fetch', async (request: Request) => {
     asked.push(new URL(request.url))
-    return new Response(JSON.stringify({ items: [], total: 60, page: 1, size: 20 }), { headers: { 'Content-Type': 'application/json' } })
+    return new Response(JSON.stringify({ items: [], total: 60, page: 1, size: 20, counts }), { headers: { 'Content-Type': 'application/json' } })
   })
 })
 afterEach(() => {
@@ -131,6 +132,37 @@ it('the page stands in the address, and is found again after a reload', async ()
   await show('/sources?q=qq&page=3')
   await settle()
   expect(last()).toMatchObject({ q: 'qq', page: '3' })
+})
+
+async function showWork(found: object, at = '/complaints') {
+  counts = found
+  const shown = await show(at, { states: [{ key: 'unfinished', across: true }, { key: 'over' }], opening: 'unfinished', sort: 'deadline' })
+  await settle()
+  return { ...shown, seen: () => [last().state, shown.router.currentRoute.value.query] }
+}
+
+it('opens on the unfinished rows, searches in all rows, and keeps 全部 in the address but not for next time', async () => {
+  const { list, seen, page } = await showWork({ unfinished: 3, all: 60 })
+  expect([...seen(), last().sort, list.filtered.value]).toEqual(['unfinished', {}, 'deadline', false])
+  for (const [change, expected] of [
+    [() => { list.filter.q = '粉尘' }, [undefined, { q: '粉尘' }]],
+    [() => Object.assign(list.filter, { q: '', kind: 'dust' }), ['unfinished', { kind: 'dust', state: 'unfinished' }]],
+    [() => { list.reset(); list.state.value = '' }, [undefined, { state: 'all' }]],
+  ] as const) {
+    change()
+    await settle()
+    expect(seen()).toEqual(expected)
+  }
+  page.unmount()
+  expect((await showWork(counts)).seen()).toEqual(['unfinished', {}])
+})
+
+it.each([
+  ['nothing is unfinished', { unfinished: 0, all: 60 }, '/complaints'], ['there are only a few', { unfinished: 1, all: 5 }, '/complaints'],
+  ['a link has a filter', { unfinished: 3, all: 60 }, '/complaints?kind=dust'], ['a link asks for all', { unfinished: 3, all: 60 }, '/complaints?state=all'],
+])('shows all rows if %s', async (_, found, at) => {
+  const { seen, router } = await showWork(found, at)
+  expect([seen()[0], router.currentRoute.value.fullPath]).toEqual([undefined, at])
 })
 
 it('opens on what its name promises, unless a link asks for something else', async () => {

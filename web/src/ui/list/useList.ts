@@ -6,10 +6,16 @@ import { useDivisions } from '@/frame/divisions'
 import { recall, remember } from '../remembered'
 import { useLive } from '../useLive'
 import { useLoad } from '../useLoad'
+import { countAll, type StateTab } from './columns'
 import { withCells } from './declared'
 
 /** The conditions as they appear in the page's URL; empty conditions are not sent. */
 export type Filter = Record<string, string | undefined>
+
+/** The tab and the order that the server offers for all rows with steps. */
+export const [UNFINISHED, BY_DEADLINE] = ['unfinished', 'deadline']
+/** So few rows are read at a glance. */
+export const FEW_ROWS = 5
 
 export interface ListHow {
   /** Name under which filters, columns and density are remembered. */
@@ -21,7 +27,9 @@ export interface ListHow {
   opensOn?: Filter
   /** The URL conditions that identify this list; 重置 does not clear them. */
   keptFilters?: readonly string[]
-  states: readonly { key: string }[]
+  states: readonly Pick<StateTab, 'key' | 'across'>[]
+  /** The tab that is shown until another is chosen. All rows are shown instead during a search, while the tab is empty, and if there are only a few. */
+  opening?: string
   /** Whether the region chosen in the frame narrows this list. */
   byDivision: boolean
   topic?: Topic
@@ -45,7 +53,12 @@ export function useList<Row>(how: ListHow) {
   const lastView = how.leading ? undefined : recall<RememberedView>(`list.${how.name}`)
 
   const filter = reactive<Filter>({ ...how.initial })
-  const state = ref('')
+  const [chosenState, showsAll] = [ref<string>(), ref(false)]
+  const defaultState = computed(() => (how.opening && !filter.q && !showsAll.value ? how.opening : ''))
+  const state = computed({
+    get: () => chosenState.value ?? defaultState.value,
+    set: (key: string) => { chosenState.value = key === defaultState.value ? undefined : key },
+  })
   const sort = ref(how.sort ?? '')
   const size = ref(how.leading ?? lastView?.size ?? 20)
   const page = ref(1)
@@ -59,8 +72,10 @@ export function useList<Row>(how: ListHow) {
     page.value = 1
     if (queryParams.length > 0) {
       sort.value = how.sort ?? ''
+      // A figure that links here has counted the finished rows too.
+      if (queryParams.some(([key]) => !['sort', 'page', 'q'].includes(key))) chosenState.value = ''
       for (const [key, value] of queryParams) {
-        if (key === 'state') state.value = String(value)
+        if (key === 'state') chosenState.value = how.opening && value === 'all' ? '' : String(value)
         else if (key === 'sort') sort.value = String(value)
         else if (key === 'page') page.value = Math.max(1, Math.floor(Number(value)) || 1)
         else if (key === 'tick') ticksAll.value = true
@@ -75,15 +90,15 @@ export function useList<Row>(how: ListHow) {
     }
     else if (lastView) {
       Object.assign(filter, lastView.filter)
-      sort.value = lastView.sort
-      if (how.states.some(one => one.key === lastView.state)) state.value = lastView.state
+      if (lastView.state !== how.opening && how.states.some(one => one.key === lastView.state)) state.value = lastView.state
+      if (state.value !== how.opening) sort.value = lastView.sort
     }
   }
 
   function clear() {
     for (const key of Object.keys(filter)) if (!(key in how.initial) && !how.keptFilters?.includes(key)) delete filter[key]
     Object.assign(filter, how.initial)
-    state.value = ''
+    chosenState.value = undefined
   }
 
   function reset() {
@@ -108,10 +123,16 @@ export function useList<Row>(how: ListHow) {
     ...(how.byDivision ? divisions.scope : {}),
   }))
 
+  // An address without a tab means the opening tab, or all rows if it has filters.
+  function stateInAddress() {
+    if (Object.entries(filter).some(([key, value]) => key !== 'q' && (value || '') !== (how.initial[key] || ''))) return state.value
+    return chosenState.value === '' && defaultState.value ? 'all' : chosenState.value
+  }
+
   /** Conditions that differ from the initial ones are put in the URL, so that a colleague who opens it sees the same rows. */
   const address = computed(() => {
     const conditions: Filter = {
-      ...filter, state: state.value, sort: sort.value === (how.sort ?? '') ? '' : sort.value, page: page.value > 1 ? `${page.value}` : '',
+      ...filter, state: stateInAddress(), sort: sort.value === (how.sort ?? '') ? '' : sort.value, page: page.value > 1 ? `${page.value}` : '',
     }
     const differing = Object.entries(conditions).filter(([key, value]) => (value || '') !== (how.initial[key] || ''))
     return Object.fromEntries(differing.map(([key, value]) => [key, String(value || '')]))
@@ -126,7 +147,19 @@ export function useList<Row>(how: ListHow) {
   }
   onMounted(() => void nextTick(updateAddress))
 
-  const load = useLoad(async () => withCells(await list<Row>(how.path, { ...narrowed.value, page: page.value, size: size.value, cells: how.cells })))
+  const fetchPage = async () => withCells(await list<Row>(how.path, { ...narrowed.value, page: page.value, size: size.value, cells: how.cells }))
+  // The conditions that were loaded already when the list changed its tab by itself.
+  let loadedQuery = ''
+  const load = useLoad(async () => {
+    const [asked, found] = [textOf(narrowed.value), await fetchPage()]
+    if (!how.opening || asked !== textOf(narrowed.value) || chosenState.value !== undefined || filter.q || (page.value > 1 && showsAll.value)) return found
+    showsAll.value = !found.counts?.[how.opening] || countAll(how.states, found.counts) <= FEW_ROWS
+    if (asked === textOf(narrowed.value)) return found
+    pagedQuery = loadedQuery = textOf(narrowed.value)
+    return fetchPage()
+  })
+  // A search that the user begins also looks in the finished rows.
+  watch(() => filter.q, (now, before) => { if (now && !before && now !== route.query.q && chosenState.value === how.opening) chosenState.value = undefined })
 
   const rememberView = () =>
     remember(`list.${how.name}`, { filter: { ...filter }, state: state.value, sort: sort.value, size: size.value } satisfies RememberedView)
@@ -140,7 +173,8 @@ export function useList<Row>(how: ListHow) {
     timer = setTimeout(() => {
       if (pagedQuery !== textOf(narrowed.value)) [pagedQuery, page.value] = [textOf(narrowed.value), 1]
       updateAddress()
-      void load.reload()
+      if (loadedQuery !== textOf(narrowed.value)) void load.reload()
+      loadedQuery = ''
     }, 250)
   }, { deep: true })
   // The remembered region arrives with the tree, and is no new choice.
@@ -161,7 +195,7 @@ export function useList<Row>(how: ListHow) {
   })
   if (how.topic) useLive(how.topic, () => void load.reload())
 
-  const filtered = computed(() => state.value !== ''
+  const filtered = computed(() => Boolean(chosenState.value)
     || Object.entries(filter).some(([key, value]) => Boolean(value) && value !== how.initial[key] && value !== how.opensOn?.[key]
       && !how.keptFilters?.includes(key)))
 

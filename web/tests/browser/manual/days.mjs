@@ -39,7 +39,7 @@ async function openByMenu(page, words) {
   }
   for (const name of words) {
     await settled(page)
-    // The heading of a list names the present page, which has no link beside it.
+    // The heading of a list names the present page, which may have no link.
     const heading = page.locator('.list-heading').getByRole('heading', { name, exact: true })
     if (await heading.count() === 0) await follow(page, page.locator('.section-links, .list-heading, .list-summary h2, .empties'), name)
   }

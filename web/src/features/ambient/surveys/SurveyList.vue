@@ -10,7 +10,7 @@ const isFormOpen = ref(false)
 </script>
 
 <template>
-  <ListPage name="surveys" path="/api/surveys" search-for="名称、因子、设备" :row-path="row => `/surveys/${row.id}`"
+  <ListPage name="surveys" path="/api/surveys" opens-at="all" search-for="名称、因子、设备" :row-path="row => `/surveys/${row.id}`"
     :empty="{ title: '暂无走航', detail: '上传走航车、无人机或走航船保存的数据文件，系统绘制轨迹，识别高值区及其上风向的来源。' }">
     <template #actions>
       <template v-if="session.may('checkOrders')">

@@ -23,7 +23,7 @@ function stateOf(row: RowOf<'/api/fines'>): StateWord {
 </script>
 
 <template>
-  <ListPage name="fines" path="/api/fines" :states="tabs" search-for="文号、当事人" :behind="['from']"
+  <ListPage name="fines" path="/api/fines" :states="tabs" opens-at="owing" search-for="文号、当事人" :behind="['from']"
     :shows="['party', 'outstanding', 'dueOn', 'imposed', 'lateFee', 'paid', 'number', 'overdue', 'imposedOn', 'writtenOff', 'cancelled', 'toRefund']"
     :looks="{ outstanding: { label: '待缴合计（元）' } }"
     :adds="{ after: 'party', column: { key: 'payment', label: '缴纳情况', kind: 'state', text: row => stateOf(row).word, tone: row => stateOf(row).tone } }"

@@ -11,7 +11,7 @@ const forms = {
 </script>
 
 <template>
-  <ListPage name="discretion-tables" path="/api/discretion-tables" search-for="名称、文号、条款、案由"
+  <ListPage name="discretion-tables" path="/api/discretion-tables" opens-at="all" search-for="名称、文号、条款、案由"
     :row-path="row => `/discretion-tables/${row.id}`" :many-forms="forms"
     :shows="['title', 'state', 'cited', 'applies', 'document', 'firstDay', 'lastDay']"
     :empty="{ title: '尚未导入裁量表', detail: '导入本省的裁量表和不予处罚目录，经另一人确认后适用于本辖区的案件。' }">

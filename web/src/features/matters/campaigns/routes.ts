@@ -7,6 +7,6 @@ export default [
   { path: '/guest-points', component: () => import('./GuestPoints.vue'), meta: { permission: 'joinCampaigns' } },
   ...generatedRoutes('/api/exam-sites', { title: '考点和值守', permission: 'readCases' }, {
     empty: { title: '暂无考点', detail: '请新建“绿色护考”行动，再在行动页面添加考点。' },
-    looks: { staff: { primary: true }, drop: { danger: true } },
+    looks: { staff: { primary: true }, drop: { danger: true } }, opensAt: 'all',
   }),
 ] satisfies FeatureRoutes

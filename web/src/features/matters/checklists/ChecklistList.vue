@@ -12,7 +12,7 @@ const shipped = useLoad(() => get('/api/shipped-checklists'))
 </script>
 
 <template>
-  <ListPage name="checklists" path="/api/checklists" search-for="名称、行业" :row-path="row => `/checklists/${row.id}`"
+  <ListPage name="checklists" path="/api/checklists" opens-at="all" search-for="名称、行业" :row-path="row => `/checklists/${row.id}`"
     :empty="{ title: '暂无本单位的清单', detail: '可新建清单，或打开内置清单进行修订。启用后将在本辖区取代同行业的内置清单。' }">
     <template #actions>
       <el-button v-if="session.may('dispatchTasks')" @click="$router.push('/checklists/import')">导入清单</el-button>

@@ -1,10 +1,12 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { get, getAll } from '@/api/client'
+import { words } from '@/api/words'
 import { useDivisions } from '@/frame/divisions'
 import { useSession } from '@/frame/session'
 import { fieldsOf, overrideFields } from '@/ui/formOptions'
 import DayRange from '@/ui/DayRange.vue'
+import { tabsOf } from '@/ui/list/columns'
 import ListPage from '@/ui/ListPage.vue'
 import { daysOfPeriod } from '@/ui/periods'
 import { useLive } from '@/ui/useLive'
@@ -31,7 +33,7 @@ const yearLink = (query: Record<string, string> = {}) => ({ path: '/complaints',
 
 <template>
   <ListPage name="complaints" path="/api/complaints" by-division sort="pressing" :row-path="row => `/complaints/${row.id}`"
-    search-for="内容、地点、企业、工单号" :behind="['from']" :many-forms="forms"
+    :states="tabsOf(words.ComplaintState)" search-for="内容、地点、企业、工单号" :behind="['from']" :many-forms="forms"
     :shows="['text', 'dueAt', 'state', 'enterpriseName', 'kind', 'channel', 'place', 'receivedAt', 'county', 'number']"
     :looks="{
       text: { label: '反映的问题', minWidth: 260, text: row => row.gist + (row.importedOn ? '（历史导入）' : '') }, dueAt: { label: '期限' },

@@ -3,7 +3,7 @@ import ListPage from '@/ui/ListPage.vue'
 </script>
 
 <template>
-  <ListPage name="inspections" path="/api/inspections" search-for="被检查人、编号" :row-path="row => `/inspections/${row.id}`"
+  <ListPage name="inspections" path="/api/inspections" opens-at="all" search-for="被检查人、编号" :row-path="row => `/inspections/${row.id}`"
     :shows="['target', 'state', 'crew', 'startedAt', 'endedAt', 'found', 'putRight', 'number', 'checklistTitle', 'sealedAt']"
     :empty="{ title: '暂无检查笔录', detail: '执法人员在任务页点击“到达现场”后开始制作笔录。', from: '/tasks' }" />
 </template>

@@ -13,7 +13,7 @@ function openCorrection(row: RowOf<'/api/outreach'>) { [wrongRow.value, isFormOp
 </script>
 
 <template>
-  <ListPage name="outreach" path="/api/outreach" search-for="对象、内容、任务编号" :initial="{ from: '', to: '', material: '' }"
+  <ListPage name="outreach" path="/api/outreach" opens-at="all" search-for="对象、内容、任务编号" :initial="{ from: '', to: '', material: '' }"
     :row-path="row => `/tasks/${row.id}`" :empty="{ title: '暂无普法记录', detail: '执法人员到场后，在任务页面点击“登记普法”，选择材料，填写人次。', from: '/tasks' }">
     <template #filters="{ filter }">
       <DayRange v-model:from="filter.from" v-model:to="filter.to" />

@@ -13,7 +13,7 @@ const purpose = byReader(
 </script>
 
 <template>
-  <ListPage name="permit-gaps" path="/api/permit-gaps" search-for="企业、报告期、污染物" :row-path="row => reportPath(row)"
+  <ListPage name="permit-gaps" path="/api/permit-gaps" opens-at="open" search-for="企业、报告期、污染物" :row-path="row => reportPath(row)"
     :empty="{ title: '暂无低于实测的执行报告', detail: purpose, from: '/permit-reports' }">
     <template v-if="session.may('editSources')" #actions><el-button type="primary" @click="$router.push(importPath)">导入执行报告</el-button></template>
     <template #above><p class="hint inset">实测仅累计有效小时。数据差异不等于瞒报，请先要求企业说明计算方法。</p></template>

@@ -20,7 +20,7 @@ useLive(['tasks', 'year-plans'], () => void planLoad.reload(), 5000)
 </script>
 
 <template>
-  <ListPage name="year-plans" path="/api/year-plans" :row-path="row => `/year-plans/${row.id}`"
+  <ListPage name="year-plans" path="/api/year-plans" opens-at="all" :row-path="row => `/year-plans/${row.id}`"
     :looks="{ year: { kind: 'text', text: row => `${row.year} 年` } }" :empty="{ title: '暂无检查计划', detail: '按在产企业和抽查比例计算各区县每季度应检查家数，调整后由局领导批准，检查进展自动对照。' }">
     <template #actions="{ reload }">
       <RequestButton path="/api/year-plans" word="编制计划" next="按企业档案和抽查比例生成初稿。" permission="dispatchTasks" :initial="defaultValues" @done="reload" />

@@ -2,6 +2,7 @@
 import { computed, watch } from 'vue'
 import { get, type Query } from '@/api/client'
 import type { QueryOf, Schemas } from '@/api/served'
+import { UNFINISHED } from '@/ui/list/useList'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { DAY, dayText, toMillis } from '@/ui/format'
@@ -21,12 +22,13 @@ useLive('tasks', () => void load.reload())
 
 const stages = computed(() => load.data.value ?? [])
 const totalCount = computed(() => stages.value.reduce((sum, stage) => sum + stage.count, 0))
+const unfinishedCount = computed(() => totalCount.value - (stages.value.find(stage => stage.key === 'ended')?.count ?? 0))
 const shownStage = computed(() => stages.value.find(stage => stage.key === props.state || stage.parts.some(part => part.state === props.state)))
 
 function noteOf({ key, count, late, found, since, lastVisit, parts }: Stage): { text: string, tone?: string } {
   const returnedCount = parts.find(part => part.state === 'returned')?.count
   const days = since ? Math.floor((Date.now() - toMillis(since)) / DAY) : 0
-  if (count === 0) return { text: '没有' }
+  if (count === 0) return { text: '暂无' }
   if (key === 'ended') return { text: found ? `其中 ${found} 项发现问题` : '未发现问题的任务' }
   if (late) return { text: `${late} 项已逾期${key === 'toReview' && days ? `，最长已等待 ${days} 天` : ''}`, tone: 'bad' }
   if (returnedCount) return { text: `${returnedCount} 项被退回`, tone: 'bad' }
@@ -50,7 +52,10 @@ const chips = computed(() => {
 
 <template>
   <div class="stages" role="tablist" aria-label="按阶段">
-    <button type="button" role="tab" class="all" :aria-selected="!shownStage" @click="emit('show', '', '')">
+    <button v-if="unfinishedCount" type="button" role="tab" class="all" :aria-selected="state === UNFINISHED" @click="emit('show', UNFINISHED, '')">
+      <span>未办结 <b>{{ unfinishedCount }}</b></span>
+    </button>
+    <button type="button" role="tab" class="all" :aria-selected="!state" @click="emit('show', '', '')">
       <span>全部 <b>{{ load.data.value ? totalCount : '' }}</b></span>
     </button>
     <button v-for="stage in stages" :key="stage.key" type="button" role="tab" :aria-selected="stage === shownStage" @click="emit('show', stage.key, '')">

@@ -6,7 +6,7 @@ import AlarmPictures from './AlarmPictures.vue'
 </script>
 
 <template>
-  <ListPage name="duty-alarms" path="/api/duty/alarms" search-for="企业、报警、处置记录" :initial="{ from: '', to: '' }" :row-title="row => row.title"
+  <ListPage name="duty-alarms" path="/api/duty/alarms" opens-at="open" search-for="企业、报警、处置记录" :initial="{ from: '', to: '' }" :row-title="row => row.title"
     :shows="['title', 'times', 'colour', 'enterpriseName', 'at', 'acknowledgedAt', 'acknowledgedBy', 'note']"
     :empty="{ title: '暂无报警', detail: '超标、断线、数据缺失和督办逾期将在此记录。' }">
     <template #filters="{ filter }"><DayRange v-model:from="filter.from" v-model:to="filter.to" /></template>

@@ -17,7 +17,7 @@ const purpose = byReader(
 </script>
 
 <template>
-  <ListPage name="marks" path="/api/marks" search-for="企业、排放口、标记、原因" :initial="{ industry: '', kind: '', level: '' }"
+  <ListPage name="marks" path="/api/marks" opens-at="all" search-for="企业、排放口、标记、原因" :initial="{ industry: '', kind: '', level: '' }"
     :behind="['industry', 'kind', 'level']" :row-path="row => `/marks/${row.id}`"
     :shows="['enterpriseName', 'state', 'name', 'fromAt', 'late', 'doubts', 'hours', 'outletName', 'note', 'madeBy', 'madeAt']"
     :looks="{

@@ -6,7 +6,7 @@ import { shortText, spanText, toMillis } from '@/ui/format'
 </script>
 
 <template>
-  <ListPage name="outages" path="/api/outages" :by-division="false" :initial="{ from: '', to: '' }" :row-path="row => `/outages/${row.id}`"
+  <ListPage name="outages" path="/api/outages" opens-at="all" :by-division="false" :initial="{ from: '', to: '' }" :row-path="row => `/outages/${row.id}`"
     search-for="说明" :shows="['since', 'endedAt', 'lasted', 'cause', 'state', 'note']"
     :looks="{
       since: { kind: 'text', minWidth: 160, text: row => shortText(row.since) },

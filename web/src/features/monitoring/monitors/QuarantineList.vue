@@ -37,7 +37,7 @@ async function allowSuffix(suffix: string, reload: () => Promise<void>) {
 </script>
 
 <template>
-  <ListPage name="quarantine" path="/api/quarantine" :by-division="false" search-for="MN、数采仪、报文内容" :row-title="row => row.reasonText"
+  <ListPage name="quarantine" path="/api/quarantine" opens-at="held" :by-division="false" search-for="MN、数采仪、报文内容" :row-title="row => row.reasonText"
     :shows="['reasonText', 'receivedAt', 'mn', 'monitorName', 'detail', 'peer', 'state']"
     :empty="{ title: '隔离区暂无报文', detail: '校验错误、密码错误、未登记 MN 等报文不予应答，原样在此保留，处理后可重放入库。' }">
     <template #filters="{ filter }">

@@ -36,7 +36,7 @@ async function reloadAll() { await Promise.all([list.value?.reload(), controlLoa
 </script>
 
 <template>
-  <ListPage ref="list" name="quality-checks" path="/api/quality-checks" :states="stateTabs" search-for="企业、排放口、因子、操作人员"
+  <ListPage ref="list" name="quality-checks" path="/api/quality-checks" opens-at="all" :states="stateTabs" search-for="企业、排放口、因子、操作人员"
     :row-title="row => `${row.outletName} ${row.factorName}${row.kindWord}`" :initial="{ kind: '' }"
     :shows="['enterpriseName', 'outletName', 'factorName', 'kindWord', 'madeOn', 'result', 'nextDue', 'say', 'state', 'worker']"
     :empty="{ title: '暂无质控记录', detail: '登记校准、校验（废水为标样核查、比对）的结果；不合格或逾期未做时，自动形成失控时段。' }">

@@ -38,7 +38,7 @@ async function cancelWaivers(rows: Row[]) {
 </script>
 
 <template>
-  <ListPage ref="list" name="unjudged" path="/api/unjudged" search-for="企业、排放口、因子" :initial="{ enterpriseId: '' }"
+  <ListPage ref="list" name="unjudged" path="/api/unjudged" opens-at="open" search-for="企业、排放口、因子" :initial="{ enterpriseId: '' }"
     :selectable="session.may('editSources')" :row-path="row => `/sources/${row.enterpriseId}?part=outlets`"
     :empty="{ title: '暂无等待判定的数据', detail: '排放口已上传污染物的小时值，但因缺少因子、标准或限值而无法判定时，在此列出。' }">
     <template #filters="{ filter }">

@@ -32,7 +32,7 @@ export const useInbox = defineStore('inbox', () => {
   const counts = shallowRef<Partial<Record<BoxKey | 'ofOthers', number | null>>>({})
   // Fetches the counts. A failure must not disturb the page, because the inbox itself reports errors.
   const ask = () => get('/api/inbox/open').then(now => { counts.value = { ...now, todo: now.own } }, () => {})
-  /** The user's 待办 without the items that usually belong to another post. */
+  /** The user's 待办 without the optional items and those that usually belong to another post. */
   const own = computed(() => counts.value.todo ?? 0)
 
   const todo = shallowRef<InboxItem[]>([])
@@ -49,4 +49,4 @@ export const useInbox = defineStore('inbox', () => {
 
 /** The user's own items whose paths are under the path of the given list. */
 export const waitingAt = (list: string, items: readonly InboxItem[]) =>
-  items.filter(item => !item.ofAnotherPost && item.path.startsWith(`${list}/`) && !declaredWith(item.path.split(/[?#]/)[0]!))
+  items.filter(item => !item.ofAnotherPost && !item.optional && item.path.startsWith(`${list}/`) && !declaredWith(item.path.split(/[?#]/)[0]!))

@@ -10,7 +10,7 @@ const empty = { title: '暂无电子印章', detail: '由局领导先添加签�
 </script>
 
 <template>
-  <ListPage name="official-seals" path="/api/official-seals" search-for="印章、机关" :row-path="row => `/official-seals/${row.id}`" :empty="empty">
+  <ListPage name="official-seals" path="/api/official-seals" opens-at="all" search-for="印章、机关" :row-path="row => `/official-seals/${row.id}`" :empty="empty">
     <template #actions>
       <el-button v-if="session.may('manageSeals')" type="primary" @click="open = true">登记印章</el-button>
       <SealForm v-model:open="open" @done="id => $router.push(`/official-seals/${id}`)" />

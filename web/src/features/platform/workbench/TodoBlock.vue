@@ -9,7 +9,7 @@ import WorkRow from './WorkRow.vue'
 
 /** The first rows of 我的待办, as a block of a board. */
 const inbox = useInbox()
-const load = useLoad(async () => (await get('/api/inbox', { size: 4 })).items.filter(item => !item.ofAnotherPost))
+const load = useLoad(async () => (await get('/api/inbox', { size: 4 })).items.filter(item => !item.ofAnotherPost && !item.optional))
 useLive('inbox', () => void load.reload())
 </script>
 

@@ -5,7 +5,7 @@ const how = { now: Date.parse('2026-12-18T09:00:00+08:00'), today: '2026-12-18' 
 const task = (id: string, more: Partial<Item>): Item => ({
   kind: '任务', type: 'task', id, title: `任〔2026〕${id}号 凌云水泥有限公司`, step: '接受', from: '曹建国', arrivedAt: '2026-12-18T08:00:00+08:00',
   dueAt: '2026-12-18T20:00:00+08:00', state: '', path: `/tasks/${id}`, enterpriseId: null, matter: '除尘器破损', tag: '双随机', alike: null,
-  group: 'accept', ofAnotherPost: false, others: [], ...more,
+  group: 'accept', ofAnotherPost: false, optional: false, others: [], ...more,
 })
 const shape = (sections: ReturnType<typeof gather>) => sections.map(one => [one.title, one.count, one.rows.map(row => `${row.lead}|${row.word}`)])
 
@@ -50,7 +50,7 @@ it('states the count of the server, however many rows are loaded', () => {
 })
 
 it('a right that may be left unused is not listed among the duties', () => {
-  const sections = gather([task('1', { type: 'credit-rating', group: 'other', step: '提出异议' })], how)
+  const sections = gather([task('1', { type: 'credit-rating', group: 'other', step: '提出异议', optional: true })], how)
   expect(sections.map(section => section.title)).toEqual(['可选事项'])
   expect(sections[0]!.rows[0]!.about).toMatch(/^可在.+前提出异议，无异议则无需办理/)
 })

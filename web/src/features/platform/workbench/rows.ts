@@ -2,7 +2,6 @@ import type { Schemas } from '@/api/served'
 import { shortName } from '@/features/monitoring/latest/latest'
 import { readClock } from '@/ui/clock'
 import { dateText, dayText, plainText, spanText, toMillis } from '@/ui/format'
-import { isRight } from '@/ui/progress'
 
 export type Item = Schemas['InboxItem']
 
@@ -50,7 +49,7 @@ export function headOf(item: Item) {
 export function aboutOf(item: Item) {
   const tag = item.tag && !item.from.includes(item.tag) && !item.matter?.includes(item.tag) ? item.tag : ''
   const lastDay = item.dueAt && dayText(toMillis(item.dueAt) - 1)
-  const limit = isRight(item.step) ? `可${lastDay ? `在${lastDay}前` : ''}${item.step}，无异议则无需办理` : lastDay && `期限${lastDay}`
+  const limit = item.optional ? `可${lastDay ? `在${lastDay}前` : ''}${item.step}，无异议则无需办理` : lastDay && `期限${lastDay}`
   const parts = [limit, tag, item.from, numberedTitle.exec(item.title)?.[1]]
   return plainText(parts.filter(part => part && part !== item.matter).join(' · '))
 }
@@ -192,13 +191,13 @@ function bundle(items: readonly Item[], { now, today, visits }: Days): Row[] {
 
 /** Groups the to-dos into outside and office work, keeping their order, and folds what is not counted. Every item is in exactly one row. */
 export function gather(items: readonly Item[], days: Days, coming: readonly Item[] = []): Section[] {
-  const own = items.filter(item => !item.ofAnotherPost && !isRight(item.step))
+  const own = items.filter(item => !item.ofAnotherPost && !item.optional)
   const [outside, inside, later] = [own.filter(errandOf), own.filter(item => !errandOf(item)), coming.filter(item => !isUpkeep(item))]
   const section = (title: string, some: Item[]) => (some.length ? [{ title, count: some.length, rows: bundle(some, days) }] : [])
   return [
     ...section('外出办理', outside),
     ...section(outside.length ? '局内办理' : '待您办理', inside),
-    ...plainSection('可选事项', items.filter(item => !item.ofAnotherPost && isRight(item.step))),
+    ...plainSection('可选事项', items.filter(item => !item.ofAnotherPost && item.optional)),
     ...plainSection('未到办理时间', later, 'start', later[0] && `最近一件：${whoseOf(later[0])}，${dayText(later[0].arrivedAt)}起办理`),
     ...plainSection(OF_OTHERS, items.filter(item => item.ofAnotherPost), undefined, '不计入待办，您也可以办理'),
   ]
@@ -208,7 +207,7 @@ export function gather(items: readonly Item[], days: Days, coming: readonly Item
 export function headlineOf(total: number, toSign: readonly Item[], items: readonly Item[], { now, today, visits }: Days) {
   const blocked = toSign.filter(item => item.group === 'depart').length
   if (toSign.length) return `${toSign.length} 件待您签批${blocked ? `，其中 ${blocked} 项检查签批后才能出发` : ''}`
-  const own = items.filter(item => !item.ofAnotherPost)
+  const own = items.filter(item => !item.ofAnotherPost && !item.optional)
   const lastDayOf = (item: Item) => (item.dueAt ? dateText(toMillis(item.dueAt) - 1) : undefined)
   // The row of a campaign stands for an unknown number of sites.
   const errands = own.filter(item => errandOf(item) && item.type !== 'campaign')

@@ -21,7 +21,7 @@ const addFirmsToNotify = (answer: unknown) => firmsToNotify.value.push(...(answe
 </script>
 
 <template>
-  <ListPage name="credit" path="/api/credit-ratings" search-for="企业、异议、答复"
+  <ListPage name="credit" path="/api/credit-ratings" opens-at="all" search-for="企业、异议、答复"
     :row-path="row => `/credit/${row.id}`" :shows="['enterpriseName', 'year', 'level', 'points', 'state', 'notice', 'objectUntil', 'publishedOn']"
     :looks="{ year: { text: row => `${row.year}年度` }, notice: { hidden: session.isFirm }, objectUntil: { text: objectionText } }"
     :empty="{ title: '暂无信用评价', detail: purpose }">

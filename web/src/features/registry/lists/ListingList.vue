@@ -22,7 +22,7 @@ const purpose = byReader(
 </script>
 
 <template>
-  <ListPage name="listings" path="/api/listings" search-for="企业、名单、理由" :row-path="row => `/listings/${row.id}`"
+  <ListPage name="listings" path="/api/listings" opens-at="all" search-for="企业、名单、理由" :row-path="row => `/listings/${row.id}`"
     :empty="{ title: '名单中暂无企业', detail: purpose }">
     <template #actions="{ reload }">
       <el-button v-if="session.may('editSources')" @click="router.push('/sources/import?kind=listings')">导入年度名录</el-button>

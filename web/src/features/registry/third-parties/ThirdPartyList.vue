@@ -4,7 +4,7 @@ import ListPage from '@/ui/ListPage.vue'
 </script>
 
 <template>
-  <ListPage name="third-parties" path="/api/third-parties" :by-division="false" search-for="名称、服务内容、人员"
+  <ListPage name="third-parties" path="/api/third-parties" opens-at="all" :by-division="false" search-for="名称、服务内容、人员"
     :row-path="row => `/third-parties/${row.id}`" :empty="{ title: '暂无第三方机构', detail: '登记监测、运维和评价机构；被列入禁入的机构在所有表单中均不可选用。' }">
     <template #actions="{ reload }"><RequestButton path="/api/third-parties" word="登记机构" permission="editSources" @done="reload" /></template>
   </ListPage>

@@ -11,7 +11,7 @@ const [session, router, devices, isCreateOpen] = [useSession(), useRouter(), use
 </script>
 
 <template>
-  <ListPage name="courses" path="/api/courses" :by-division="false" search-for="课程名称、简介" :row-path="row => `/courses/${row.id}`"
+  <ListPage name="courses" path="/api/courses" opens-at="all" :by-division="false" search-for="课程名称、简介" :row-path="row => `/courses/${row.id}`"
     :looks="{ validMonths: { label: '资格有效期', text: validityText } }" :empty="{ title: '暂无课程', detail: '负责培训的同志开设课程后，本级和下级单位均可在此查看资料、点单。' }">
     <template #actions>
       <OrderButton plain />
