@@ -46,7 +46,8 @@ async function show(at = '/sources', hidden = false, provide = {}) {
   await router.push(at)
   const page = mount(ListPage<'/api/reminders', Row>, {
     props: {
-      name: 'reminders', title: '苗头提醒', path: '/api/reminders', columns, states: [{ key: 'unseen', word: '企业未查看', hidden }, { key: 'seen', word: '企业已查看' }],
+      name: 'reminders', title: '苗头提醒', path: '/api/reminders', lead: ({ counts }) => `${counts.unseen} 条未查看。请提醒企业。`,
+      columns: [...columns, { key: 'note', label: '备注', text: () => null }], states: [{ key: 'unseen', word: '企业未查看', hidden }, { key: 'seen', word: '企业已查看' }],
     },
     global: { plugins: [router], provide }, attachTo: document.body,
   })
@@ -70,6 +71,13 @@ it('shows its leading rows below another list, whatever was searched in it last,
   total = 0
   expect((await summarize()).text()).toBe('')
   expect(totals).toEqual([22, 0])
+})
+
+it('leads with the sentence of its page until it is filtered, and leaves out a column in which no row has a value', async () => {
+  expect((await show()).find('.list-lead b').text()).toBe('22 条未查看。')
+  total = rows.length
+  const page = await show('/sources?q=青峰')
+  expect([page.find('.list-lead').exists(), page.text().includes('备注'), page.text().includes('化学需氧量')]).toEqual([false, false, true])
 })
 
 it('counts a state without a tab under 全部', async () => {
@@ -115,7 +123,7 @@ it('exports all columns unless only the shown ones are asked for, and names the 
   }
   const whole = await exported(false)
   expect([whole.get('columns') ?? '', whole.get('conditions')]).toEqual(['', '企业未查看，另有筛选条件'])
-  expect((await exported(true)).get('columns')).toBe('enterpriseName,hoursLeft,kind')
+  expect((await exported(true)).get('columns')).toBe('enterpriseName,hoursLeft,kind,note')
   expect(click).toHaveBeenCalledTimes(2)
   click.mockRestore()
 })

@@ -12,6 +12,7 @@ import LinkedCell from './list/LinkedCell.vue'
 import ListCards from './list/ListCards.vue'
 import ListFilters from './list/ListFilters.vue'
 import ListHeading from './list/ListHeading.vue'
+import ListLead from './list/ListLead.vue'
 import ListSheet from './list/ListSheet.vue'
 import ListSummary from './list/ListSummary.vue'
 import ListTools from './list/ListTools.vue'
@@ -20,7 +21,7 @@ import SavedViews from './list/SavedViews.vue'
 import StateTabs from './list/StateTabs.vue'
 import { SUMMARY_ROWS, summaryKey } from './list/summary'
 import { MOST_EXPORTED, useOutput } from './list/useOutput'
-import { fittingColumns, FIXED_WIDTHS, forOnePlant, sharedWidths, valueOf, type Column, type Empty, type StateTab } from './list/columns'
+import { countAll, fittingColumns, FIXED_WIDTHS, forOnePlant, sayCounts, sharedWidths, valueOf, type Column, type Empty, type StateTab } from './list/columns'
 import { columnsOf, declaredAt, stepOf, type ColumnKey, type Look } from './list/declared'
 import { useCellWidths } from './list/useCellWidths'
 import { BY_DEADLINE, FEW_ROWS, UNFINISHED, useList, type Filter, type ListView } from './list/useList'
@@ -83,6 +84,8 @@ const props = withDefaults(defineProps<{
   /** Title of the drawer. */
   rowTitle?: (row: Row) => string
   empty?: Empty
+  /** What matters and what to do next, shown while no filter is set. `total` counts the rows of all tabs, and `rows` are given if the page holds them all. */
+  lead?: (found: { counts: Readonly<Record<string, number>>, total: number, rows?: Row[], say: typeof sayCounts }) => string | false | undefined
   /** Rows are compact until the user chooses otherwise. */
   dense?: boolean
   /** Marks a row: a CSS class. */
@@ -91,7 +94,7 @@ const props = withDefaults(defineProps<{
   behind: () => [], rowKey: 'id', columns: undefined, shows: undefined, looks: undefined, adds: undefined, states: undefined,
   initial: () => ({}), searchFor: '名称、编号', topic: undefined, sort: undefined,
   title: undefined, opensOn: undefined, opensAt: undefined, keptFilters: undefined, byDivision: true, selectable: undefined, manyForms: undefined,
-  rowPath: undefined, rowTitle: undefined, empty: undefined, rowClass: undefined,
+  rowPath: undefined, rowTitle: undefined, empty: undefined, lead: undefined, rowClass: undefined,
 })
 const emit = defineEmits<{ open: [row: Row] }>()
 defineSlots<{
@@ -155,7 +158,10 @@ const showsSteps = computed(() => hasSteps && !slots['row-actions'] && !hasVerdi
   && rows.value.some(row => (hasFew.value && !narrow.value ? stepOf(row)?.mine : stepOf(row))))
 const freeWidth = computed(() => width.value - (hasTicks.value ? FIXED_WIDTHS.ticks : 0) - (hasVerdicts.value ? FIXED_WIDTHS.verdict : 0)
   - (slots['row-actions'] ? FIXED_WIDTHS.actions : 0) - (showsSteps.value ? FIXED_WIDTHS.step : 0))
-const fittingKeys = computed(() => fittingColumns(allColumns.value, freeWidth.value))
+// A column is left out if no row has a value in it. A cell that the page draws may show more than its value.
+const isBlank = (column: Column<Row>) => total.value > 0 && rows.value.length === total.value && !slots[`cell-${column.key}`]
+  && rows.value.every(row => (valueOf(column, row) ?? '') === '')
+const fittingKeys = computed(() => fittingColumns(allColumns.value.filter((column, at) => at === 0 || !isBlank(column)), freeWidth.value))
 const shownKeys = computed({ get: () => chosenKeys.value ?? fittingKeys.value, set: (keys: string[] | null) => { chosenKeys.value = keys } })
 const narrow = computed(() => width.value > 0 && width.value < 560)
 const density = useRemembered<'default' | 'small'>(`density.${props.name}`, props.dense ? 'small' : 'default')
@@ -171,7 +177,7 @@ const total = computed(() => load.data.value?.total ?? 0)
 if (tellTotal) watch(load.data, now => now && tellTotal(now.total))
 const counts = computed(() => load.data.value?.counts)
 const dueOf = (row: Row) => toMillis(stepOf(row)?.dueAt ?? Number.MAX_SAFE_INTEGER)
-const mostUrgent = computed(() => rows.value.filter(row => stepOf(row)?.mine && !stepOf(row)?.optional).sort((a, b) => dueOf(a) - dueOf(b))[0])
+const urgentStep = computed(() => stepOf(rows.value.filter(row => stepOf(row)?.mine && !stepOf(row)?.optional).sort((a, b) => dueOf(a) - dueOf(b))[0] ?? {}))
 
 // Tabs and filters stay once they were used, and where the list opens on only a part of its rows.
 const PAGE_SIZES = [20, 50, 100]
@@ -182,8 +188,12 @@ const hasFew = computed(() => !wantsFilters.value && !state.value && load.data.v
 const pagerLayout = computed(() => (total.value <= PAGE_SIZES[0]! ? 'total' : narrow.value ? 'total, prev, pager, next' : 'total, slot, prev, pager, next'))
 const toneOf = (key: string) => allColumns.value.find(column => column.kind === 'state' && column.words?.[key])?.words?.[key]?.tone
 /** The counts of the states that call for attention. */
-const pressingCounts = computed(() => tabs.value.filter(one => counts.value?.[one.key] && ['bad', 'orange', 'near'].includes(toneOf(one.key) ?? ''))
-  .map(one => `${one.word} ${counts.value![one.key]} 项`))
+const pressingCounts = computed(() => tabs.value.filter(one => !props.lead && counts.value?.[one.key]
+  && ['bad', 'orange', 'near'].includes(toneOf(one.key) ?? '')).map(one => `${one.word} ${counts.value![one.key]} 项`))
+const leadText = computed(() => total.value > 0 && !filtered.value && props.lead?.({
+  counts: counts.value ?? {}, total: state.value ? countAll(tabs.value, counts.value) : total.value,
+  rows: !state.value && rows.value.length === total.value ? rows.value : undefined, say: sayCounts,
+}))
 /** Whether the list has no rows although no filter is set. */
 const isEmpty = computed(() => load.data.value?.total === 0 && !filtered.value)
 const setFilter = (key: string, value: string) => { filter[key] = value }
@@ -205,7 +215,7 @@ function nameOf(row: Row): string {
 const classOf = (row: Row) => `${props.rowClass?.(row) ?? ''}${many.verdict(idOf(row)) ? ' cannot' : ''}${openable.value ? ' openable' : ''}`
 const cellOf = (column: Column<Row>, row: Row) =>
   ({ column, row, ...column === first.value && (slots.drawer ? { opens: () => open(row) } : { to: props.rowPath?.(row) }) })
-const rowProps = computed(() => ({ rows: rows.value, columns: shownColumns.value, showsSteps: showsSteps.value, mostUrgent: mostUrgent.value, classOf }))
+const rowProps = computed(() => ({ rows: rows.value, columns: shownColumns.value, showsSteps: showsSteps.value, urgentPath: urgentStep.value?.path, classOf }))
 
 const filterBar = ref<{ describe: () => string[] }>()
 const { sheet, print, save, saveTicked } = useOutput<Row>(list, {
@@ -267,6 +277,7 @@ defineExpose({ reload: load.reload, filter, state, rows })
     </div>
     <p v-if="rows.length < total" class="only-printed">此处仅为 {{ total }} 条中的 {{ rows.length }} 条。如需打印全部，请点击列表右上角的“打印”。</p>
     <slot name="states" :state="state" :filter="filter as Conditions" :asked="list.narrowed.value" :show="key => { state = key }" />
+    <ListLead v-if="leadText" :says="leadText" class="no-print" />
     <slot name="above" :filter="filter as Conditions" :counts="counts ?? undefined" />
     <EmptyState v-if="problem && !load.data.value" class="box" :kind="problem.status === 403 ? 'no-right' : 'error'" :title="problem.title"
       :detail="problem.detail" :code="problem.code">

@@ -4,7 +4,7 @@ import { stepOf } from './declared'
 import RowStep from './RowStep.vue'
 
 /** The rows of a list on a phone, where a table would show only a few characters of each. */
-defineProps<{ rows: Row[], columns: Column<Row>[], showsSteps: boolean, mostUrgent?: Row, classOf: (row: Row) => string }>()
+defineProps<{ rows: Row[], columns: Column<Row>[], showsSteps: boolean, urgentPath?: string, classOf: (row: Row) => string }>()
 defineEmits<{ open: [row: Row] }>()
 defineSlots<{ default: (props: { column: Column<Row>, row: Row }) => unknown, actions?: (props: { row: Row }) => unknown }>()
 const MOST_COLUMNS = 6
@@ -17,7 +17,7 @@ const MOST_COLUMNS = 6
       <dl>
         <div v-for="column in columns.slice(1, MOST_COLUMNS)" :key="column.key"><dt>{{ headOf(column) }}</dt><dd><slot :column="column" :row="row" /></dd></div>
       </dl>
-      <RowStep v-if="showsSteps && stepOf(row)" :step="stepOf(row)" :urgent="row === mostUrgent" />
+      <RowStep v-if="showsSteps && stepOf(row)" :step="stepOf(row)" :urgent="stepOf(row)?.path === urgentPath" />
       <slot name="actions" :row="row" />
     </li>
   </ul>

@@ -19,7 +19,8 @@ const props = defineProps<{
   /** A few rows take the room that they need, and are written out in full. */
   hasFew: boolean
   showsSteps: boolean
-  mostUrgent?: Row
+  /** The page of the step whose button is filled. */
+  urgentPath?: string
   classOf: (row: Row) => string
 }>()
 const sort = defineModel<string>('sort', { required: true })
@@ -70,7 +71,7 @@ function onSortChange({ prop, order: way }: { prop: string | null, order: string
     </el-table-column>
     <el-table-column v-if="showsSteps" key="step" label="下一步" :width="FIXED_WIDTHS.step" fixed="right" show-overflow-tooltip>
       <template #default="{ row, $index }">
-        <RowStep v-if="$index >= 0 && (!hasFew || stepOf(row)?.mine)" :step="stepOf(row)" :urgent="row === mostUrgent" />
+        <RowStep v-if="$index >= 0 && (!hasFew || stepOf(row)?.mine)" :step="stepOf(row)" :urgent="stepOf(row)?.path === urgentPath" />
       </template>
     </el-table-column>
     <el-table-column v-if="$slots.actions" label="操作" :width="FIXED_WIDTHS.actions" fixed="right" class-name="no-print">

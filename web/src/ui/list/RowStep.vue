@@ -7,7 +7,10 @@ import { awaitedName, type RowStep } from './declared'
 /** The last cell of a row: the user's own step as a button, or who is awaited. */
 const props = defineProps<{ step?: RowStep, urgent: boolean }>()
 
-const awaitedText = computed(() => plainText([awaitedName(props.step!), shortStepOf(props.step!)].filter(Boolean).join('：')))
+const awaitedText = computed(() => {
+  const [who, what] = [awaitedName(props.step!), shortStepOf(props.step!)]
+  return plainText(!who ? what : props.step!.optional ? `${who}可${what}` : what === buttonOf(props.step!) ? `待${who}${what}` : `${who}：${what}`)
+})
 </script>
 
 <template>

@@ -1,5 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { buttonOf } from '@/features/platform/workbench/rows'
+import { deadlineEnd } from '../clock'
 import { plainText } from '../format'
 import { leadIn } from '../progress'
 import { useNow } from '../useNow'
@@ -11,12 +13,13 @@ const now = useNow()
 const sentence = computed(() => {
   const { step } = props
   if (!step?.mine && !step?.awaited.length) return step && `下一步：${step.step}`
-  return leadIn({ ...step, act: null, who: awaitedName(step) }, now.value) + step.step
+  // A step that serves as the word of its button is a verb.
+  return leadIn({ ...step, act: buttonOf(step) === step.step ? step.step : null, who: awaitedName(step) }, now.value) + step.step
 })
 </script>
 
 <template>
-  <p v-if="sentence" class="hint step-sentence">{{ plainText(sentence) }}</p>
+  <p v-if="sentence" class="hint step-sentence">{{ plainText(sentence) }}<b v-if="step?.dueAt && deadlineEnd(step.dueAt) < now" class="fault">（已逾期）</b></p>
 </template>
 
 <style scoped>

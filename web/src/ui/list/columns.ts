@@ -40,6 +40,10 @@ export interface StateTab { key: string, word: string, across?: boolean, /** It 
 export const countAll = (tabs: readonly Pick<StateTab, 'key' | 'across'>[], counts?: Readonly<Record<string, number>> | null) =>
   counts?.all ?? tabs.reduce((sum, one) => sum + (one.across ? 0 : counts?.[one.key] ?? 0), 0)
 
+/** Joins the counts that are not zero, each before its words. */
+export const sayCounts = (otherwise: string, ...parts: [count: number | undefined, words: string][]) =>
+  parts.filter(([count]) => count).map(part => part.join(' ')).join('，') || otherwise
+
 /** What a list says while it has no rows. */
 export interface Empty {
   title: string

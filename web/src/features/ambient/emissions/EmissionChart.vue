@@ -34,7 +34,7 @@ function buildOptions() {
     xAxis: names.map((_, gridIndex) => ({
       gridIndex, type: 'category', data: months.map(one => `${Number(one.period.slice(5))}月`),
       // The label gives the number of days, because a low bar may cover only a few days.
-      axisLabel: { show: gridIndex !== 1, formatter: (name: string, at: number) => (gridIndex ? name : months[at]!.days ? `${months[at]!.days}天` : '') },
+      axisLabel: { show: gridIndex !== 1, formatter: (name: string, at: number) => (gridIndex ? name : months[at]!.days ? `计${months[at]!.days}天` : '') },
     })),
     yAxis: names.map((name, gridIndex) => ({ gridIndex, name, splitNumber: gridIndex ? 2 : 4, nameGap: 10, nameTextStyle: { align: 'left' } })),
     series: [

@@ -8,7 +8,9 @@ import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
 import { perform } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, today } from '@/ui/format'
+import { plainText } from '@/ui/format'
+import ListLead from '@/ui/list/ListLead.vue'
+import { usualYear } from '@/ui/periods'
 import { useAsked } from '../quality/useAsked'
 import YearPicker from '../quality/YearPicker.vue'
 import EmissionChart from './EmissionChart.vue'
@@ -18,7 +20,7 @@ import RelationList from './RelationList.vue'
 
 /** 排放与质量: emissions by area, industry and enterprise beside concentration and weather. */
 const [divisions, { asked, choose }] = [useDivisions(), useAsked()]
-const [year, pairing, industry] = [asked('year', today(-1).slice(0, 4)), asked('pairing', 'nitrogen', 'industry'), asked('industry')]
+const [year, pairing, industry] = [asked('year', String(usualYear())), asked('pairing', 'nitrogen', 'industry'), asked('industry')]
 const [grouping, step] = [asked('by', 'industries'), asked('step', 'day')]
 const query = computed(() => ({ ...divisions.scope, year: Number(year.value), pairing: pairing.value, industry: industry.value || undefined }))
 const load = useLoad(() => get('/api/emissions', query.value))
@@ -48,6 +50,7 @@ const lines = computed(() => {
       <EmptyState v-if="!data.industries.length && data.months.every(one => !Object.keys(one.values).length)" kind="empty" title="该年度暂无排放量和浓度"
         detail="排放量每日按自动监测数据统计，浓度取自生态环境部门的空气站和地表水断面。" />
       <template v-else>
+        <ListLead class="bare" :says="`${year}年有 ${data.months.reduce((sum, one) => sum + one.days, 0)} 天的${data.pairing.name}排放量数据，可与浓度逐月对照。`" />
         <div class="compared">
           <section class="card">
             <header>

@@ -3,6 +3,7 @@ import { ref } from 'vue'
 import { get } from '@/api/client'
 import PageTitle from '@/frame/PageTitle.vue'
 import { useSession } from '@/frame/session'
+import ListLead from '@/ui/list/ListLead.vue'
 import RequestForm from '@/ui/RequestForm.vue'
 import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
@@ -36,6 +37,8 @@ async function openForm() {
     <LoadState :load="load">
       <template #default="{ data }">
         <EmptyState v-if="!data.length" kind="empty" title="尚未登记监测站" detail="由监控工程师将设有实验室的机构登记为监测站，再导入其资质认定项目。" />
+        <ListLead v-else class="bare" :says="`${data.length} 个监测站中，${
+          data.filter(one => one.checks.some(check => (check.has ?? 0) < check.needs)).length} 个尚有能力未达标或未填报。点击站名查看缺项。`" />
         <section v-for="station in data" :key="station.id" class="card">
           <h2 class="gap-below"><RouterLink :to="`/laboratories/${station.id}`">{{ plainText(station.name) }}</RouterLink></h2>
           <CapabilityBars :checks="station.checks" />

@@ -7,6 +7,7 @@ import { words } from '@/api/words'
 import { useDivisions } from '@/frame/divisions'
 import PageTitle from '@/frame/PageTitle.vue'
 import { useSession } from '@/frame/session'
+import ListLead from '@/ui/list/ListLead.vue'
 import RequestForm from '@/ui/RequestForm.vue'
 import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
@@ -33,6 +34,11 @@ const mayChange = (row: { fromAbove: boolean }) => session.may('approveReports')
 const scaleMax = computed(() => 1.15 * Math.max(1, ...(load.data.value?.air ?? []).flatMap(({ fineParticles: one }) => [one.soFar ?? 0, one.target ?? 0])))
 const [chosenRow, isFormOpen] = [shallowRef<Targets['air'][number]>(), ref(false)]
 function openForm(row: Targets['air'][number]) { [chosenRow.value, isFormOpen.value] = [row, true] }
+function standingText({ year, air, water }: Targets) {
+  const set = [...air.flatMap(row => [row.fineParticles, row.goodDays]), ...water.map(row => row.level)].filter(one => one.target !== null)
+  const behind = set.filter(one => one.standing === 'behind' || one.standing === 'missed').length
+  return set.length ? `${year}年的 ${set.length} 项目标中，${behind} 项进度落后或未完成。` : `${year}年尚未设定目标。请负责人设定各地区和断面的年度目标，设定后在此对照进度。`
+}
 async function reloadRow() {
   await load.reload()
   chosenRow.value = load.data.value?.air.find(one => one.division === chosenRow.value?.division)
@@ -54,6 +60,7 @@ async function setClass({ siteId, version }: Targets['water'][number], level?: n
     <LoadState v-slot="{ data }" :load="load">
       <EmptyState v-if="!data.air.length && !data.water.length" kind="empty" title="暂无可设定目标的点位"
         detail="登记生态环境部门的空气站和地表水断面后，负责人在此设定年度目标。" />
+      <ListLead v-else class="bare" :says="standingText(data)" />
       <section v-if="data.air.length" class="card rolls">
         <table class="figures">
           <thead>

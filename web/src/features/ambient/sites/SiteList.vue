@@ -14,6 +14,7 @@ const isFormOpen = ref(false)
 
 <template>
   <ListPage name="sites" path="/api/sites" search-for="名称、编码、单位、MN" :row-path="row => `/sites/${row.id}`"
+    :lead="({ counts }) => `在用点位 ${counts.open ?? 0} 个。点击名称查看最新数据和点位信息。`"
     :shows="['name', 'code', 'kind', 'level', 'purpose', 'division', 'department', 'keeper', 'latestAt', 'closed']" :selectable="session.may('manageMonitors')"
     :looks="{ division: { text: row => divisions.nameOf(row.division) ?? row.division } }"
     :empty="{ title: '暂无监测点位', detail: '登记或导入点位后，数据可由接口、文件或数采仪报送。' }">

@@ -28,7 +28,9 @@ async function createDraft() {
 </script>
 
 <template>
-  <ListPage ref="list" name="causes" path="/api/causes" search-for="名称、俗称、编号、条款" :row-path="row => `/causes/${row.id}`">
+  <ListPage ref="list" name="causes" path="/api/causes" search-for="名称、俗称、编号、条款" :row-path="row => `/causes/${row.id}`"
+    :lead="({ counts }) => `现行案由 ${counts.holds ?? 0} 项。输入违法行为的俗称或条款，即可查到处罚依据和罚款幅度。`"
+    opens-at="holds">
     <template #actions>
       <el-button v-if="canEdit" @click="isAssignOpen = true">登记职责分工</el-button>
       <AssignCauses v-if="isAssignOpen" v-model="isAssignOpen" :wanted="wantedCode" @update:model-value="list?.reload()" />

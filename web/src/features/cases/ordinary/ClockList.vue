@@ -19,6 +19,7 @@ const sides = { agency: '本机关', party: '当事人', outside: '其他机关'
 
 <template>
   <ListPage name="clocks" path="/api/clocks" :states="tabs" :row-path="row => row.path" search-for="案由、文号、期限"
+    :lead="({ counts, say }) => `${say('暂无逾期或 7 日内届满的期限', [counts.overdue, '项期限已逾期'], [counts.near, '项期限在 7 日内届满'])}。点击事项进入案件办理。`"
     :shows="['title', 'name', 'due', 'whose', 'start', 'onExpiry']" :looks="{ due: { minWidth: 270 } }"
     :empty="{ title: '暂无正在计算的期限', detail: '立案、送达、查封等步骤办理后，期限在此开始计算。' }">
     <template #filters="{ filter }">

@@ -4,6 +4,7 @@ import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import PageTitle from '@/frame/PageTitle.vue'
 import { useSession } from '@/frame/session'
+import ListLead from '@/ui/list/ListLead.vue'
 import RequestForm from '@/ui/RequestForm.vue'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
@@ -23,9 +24,9 @@ const editSeries = (one: Series) => { [editedSeries.value, open.value] = [one, t
   <LoadState :load="load">
     <template #default="{ data }">
       <PageTitle />
-      <p class="hint">
+      <ListLead class="bare" :says="data.some(one => one.missing) ? `${data.filter(one => one.missing).length} 种文号有缺号，请核对。` : '今年的文号均连续，无缺号。'">
         每种文号每年连续编号，接在<RouterLink to="/opening/agency?field=numbers">启用本系统以前已用的文号</RouterLink>之后。修改格式仅影响此后的文书，序号继续顺延。
-      </p>
+      </ListLead>
       <div class="card rolls gap-above">
         <table class="ruled">
           <thead>

@@ -3,6 +3,7 @@ import { computed, ref } from 'vue'
 import { get } from '@/api/client'
 import { useDivisions } from '@/frame/divisions'
 import PageTitle from '@/frame/PageTitle.vue'
+import ListLead from '@/ui/list/ListLead.vue'
 import DayRange from '@/ui/DayRange.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { usualDays } from '@/ui/periods'
@@ -15,6 +16,7 @@ const from = ref<string | undefined>(usualDays().from)
 const to = ref<string | undefined>(today())
 const load = useFollowingLoad(() => get('/api/clues/ledger', { from: from.value, to: to.value, division: divisions.scope.division }))
 const maxClues = computed(() => Math.max(1, ...load.data.value?.map(row => row.clues) ?? []))
+const sum = (key: 'clues' | 'found' | 'open') => load.data.value!.reduce((all, row) => all + row[key], 0)
 const parts = [['found', '查实'], ['none', '查无'], ['open', '在查'], ['aside', '排除或移送']] as const
 </script>
 
@@ -25,6 +27,9 @@ const parts = [['found', '查实'], ['none', '查无'], ['open', '在查'], ['as
       <template #default="{ data }">
         <p v-if="!data.length" class="hint">该时段未登记线索。在<RouterLink to="/clues">线索核查</RouterLink>登记并核查后，在此按来源统计查实数量。</p>
         <template v-else>
+          <ListLead class="bare" :says="`该时段登记线索 ${sum('clues')} 件，查实 ${sum('found')} 件，在查 ${sum('open')} 件。`">
+            <RouterLink v-if="sum('open')" to="/clues">办理在查的线索 ›</RouterLink>
+          </ListLead>
           <p class="legend"><span v-for="[key, word] in parts" :key="key"><i :class="key" />{{ word }}</span></p>
           <table class="ruled">
             <thead><tr><th>来源</th><th class="wide">线索</th><th>件数</th><th>查实率</th><th>到现场</th><th>每查实一件的检查次数</th></tr></thead>

@@ -3,6 +3,7 @@ import { computed, ref } from 'vue'
 import { get, queryText } from '@/api/client'
 import { useDivisions } from '@/frame/divisions'
 import PageTitle from '@/frame/PageTitle.vue'
+import ListLead from '@/ui/list/ListLead.vue'
 import DayRange from '@/ui/DayRange.vue'
 import LoadState from '@/ui/LoadState.vue'
 import { usualDays } from '@/ui/periods'
@@ -15,6 +16,7 @@ const from = ref<string | undefined>(usualDays().from)
 const to = ref<string | undefined>(today())
 const query = computed(() => ({ from: from.value, to: to.value, division: divisions.scope.division }))
 const load = useFollowingLoad(() => get('/api/linkage', query.value))
+const lateSteps = computed(() => load.data.value?.steps.filter(step => step.late).map(step => `${step.waitsFor}超时 ${step.late} 件`).join('，'))
 const maxHours = computed(() => Math.max(1, ...load.data.value?.steps.flatMap(step => [step.median, step.limit]) ?? []))
 </script>
 
@@ -24,11 +26,11 @@ const maxHours = computed(() => Math.max(1, ...load.data.value?.steps.flatMap(st
       <PageTitle /><DayRange v-model:from="from" v-model:to="to" />
       <a class="el-button at-end" :href="`/api/linkage/summary${queryText(query)}`">下载工作总结</a>
     </header>
-    <p class="hint">统计监管、监测和监察所发起任务的各环节用时、超时情况和查实数量。</p>
     <LoadState :load="load">
       <template #default="{ data }">
         <p v-if="!data.tasks" class="hint">该时段无任务记录。在<RouterLink to="/tasks">检查任务</RouterLink>派发后，在此统计各环节的用时。</p>
         <template v-else>
+          <ListLead v-if="data.steps.length" class="bare" :says="`${lateSteps || '各环节均未超时'}。统计范围为监管、监测和监察发起的任务。`" />
           <div class="figures">
             <p><b>{{ data.tasks }}</b> 发起任务</p><p><b>{{ data.ended }}</b> 办结</p><p><b>{{ data.visited }}</b> 到现场</p><p><b>{{ data.found }}</b> 查实</p>
             <p><b>{{ data.reworked }}</b> 返工</p><p v-if="data.outreach"><b>{{ data.outreach }}</b> 普法人次</p>

@@ -13,6 +13,7 @@ const purpose = byReader(
 
 <template>
   <ListPage name="permit-reports" path="/api/permit-reports" search-for="企业、报告期、污染物" :row-path="row => reportPath(row)"
+    :lead="({ total }) => `已录入 ${total} 项执行报告排放量。点击所在行查看执行报告；待核实的问题列在本页下方。`"
     :empty="{ title: '暂无执行报告', detail: purpose }">
     <template v-if="session.may('editSources')" #actions><el-button type="primary" @click="$router.push(importPath)">导入执行报告</el-button></template>
   </ListPage>

@@ -35,6 +35,7 @@ const list = ref<{ filter: Filter }>()
 
 <template>
   <ListPage ref="list" name="amounts" path="/api/amounts" :shows="shows" :looks="looks" search-for="企业、排放口、污染物"
+    :lead="({ counts, say }) => `${say('未发现超出许可排放量', [counts.over, '项已超许可排放量'], [counts.expected, '项预计年末超出许可排放量'])}。点击所在行查看明细。`"
     :initial="{ level: 'outlet', year: String(thisYear()), factor: '' }"
     :row-title="row => `${row.owner ? row.owner + ' ' : ''}${row.name} · ${row.factorName}`"
     :empty="{ title: '暂无排放量', detail: '每日2时后按前一日的小时数据统计；数采仪上报小时排放量（或浓度和流量）后，次日即可查看。' }">

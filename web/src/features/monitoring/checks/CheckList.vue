@@ -8,8 +8,8 @@ import { media, severities } from './check'
 
 <template>
   <ListPage name="checks" path="/api/checks" row-key="code" search-for="代码、名称、含义" :by-division="false" :initial="{ medium: '' }"
+    :lead="({ total }) => `平台自动执行 ${total} 项核查。点击名称查看含义和处理建议。发现异常仅为线索，须经人工核实，不是违法结论。`"
     :row-title="row => `${row.name}（${row.code}）`" :empty="{ title: '暂无符合条件的核查' }">
-    <template #above><p class="hint note inset">平台对数据、标记、报文和判定所做的全部核查，由程序和规则文件直接生成。发现异常仅为线索，须经人工核实，本身不是违法结论。</p></template>
     <template #filters="{ filter }">
       <el-select v-model="filter.medium" clearable placeholder="全部介质" aria-label="介质" :options="optionsOf(media)" />
     </template>

@@ -24,7 +24,7 @@ async function searchOutlets(q: string) {
   choices.value = (await perform(() => get('/api/readings/sources', { q }))) ?? []
   outlet.value ??= choices.value.find(choice => choice.outletId)?.outletId ?? undefined
 }
-void searchOutlets('')
+void searchOutlets('').then(runChecks)
 
 async function runChecks() {
   if (!outlet.value) return
@@ -48,7 +48,7 @@ async function runChecks() {
         range-separator="至" aria-label="时段" class="range" />
       <el-button type="primary" :loading="busy" :disabled="!outlet" @click="runChecks()">开始自查</el-button>
     </header>
-    <p class="hint">反馈督办、提交标记前，可按平台的核查规则自查本单位数据。结果仅对您显示，不保存，也不通知任何人。每项核查的含义见<RouterLink to="/checks">核查目录</RouterLink>。</p>
+    <p class="hint">反馈督办、提交标记前，企业可按平台的核查规则自查数据。结果仅对您显示，不保存，也不通知任何人。每项核查的含义见<RouterLink to="/checks">核查目录</RouterLink>。</p>
     <EmptyState v-if="problem" kind="error" :title="problem.title" :detail="problem.detail" :code="problem.code" />
     <template v-else-if="answer">
       <p class="sentence gap-around">

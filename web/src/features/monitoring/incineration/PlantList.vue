@@ -6,6 +6,8 @@ import { levelTone } from './plant'
 
 <template>
   <ListPage name="plants" path="/api/incineration/plants" search-for="焚烧厂名称" :row-path="row => `/incineration/${row.id}`"
+    :lead="({ rows, say }) => rows && say('今日已收到的数据中，未出现低炉温或日均值高于限值',
+      [rows.filter(row => row.low).length, '家焚烧厂今日出现低炉温'], [rows.filter(row => row.over).length, '家今日均值高于限值']) + '。'"
     :looks="{
       live: { text: row => `${row.live} / ${row.furnaces} 台` },
       low: { label: '今日低温次数' },

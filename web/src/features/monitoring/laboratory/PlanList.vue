@@ -15,6 +15,7 @@ const purpose = byReader(
 
 <template>
   <ListPage name="self-monitoring" path="/api/self-monitoring" :initial="{ year: String(usualYear()) }" search-for="企业、排放口、监测项目"
+    :lead="({ counts, total }) => (counts.missing ? `${total} 项手工监测中，${counts.missing} 项未按方案完成。如已开展监测，请导入监测结果。` : `${total} 项手工监测均按方案完成。`)"
     :row-path="row => `/sources/${row.enterpriseId}?part=entries`"
     :empty="{ title: '暂无手工监测的计划', detail: purpose, from: '/sources' }">
     <template #filters="{ filter }">

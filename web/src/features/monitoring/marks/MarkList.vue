@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { get } from '@/api/client'
+import { useSession } from '@/frame/session'
 import ListPage from '@/ui/ListPage.vue'
 import { byReader } from '@/ui/list/byReader'
 import StateTag from '@/ui/StateTag.vue'
@@ -8,6 +9,7 @@ import { useLoad } from '@/ui/useLoad'
 import { stretchText } from '@/ui/format'
 import { lengthText, levelWords } from './mark'
 
+const session = useSession()
 const words = useLoad(() => get('/api/marks/words'))
 const kinds = computed(() => new Map((words.data.value ?? []).flatMap(one => one.kinds.map(kind => [kind.code, kind.name] as const))))
 const purpose = byReader(
@@ -17,8 +19,8 @@ const purpose = byReader(
 </script>
 
 <template>
-  <ListPage name="marks" path="/api/marks" opens-at="all" search-for="企业、排放口、标记、原因" :initial="{ industry: '', kind: '', level: '' }"
-    :behind="['industry', 'kind', 'level']" :row-path="row => `/marks/${row.id}`"
+  <ListPage name="marks" path="/api/marks" :opens-at="session.isFirm ? 'all' : 'review'" search-for="企业、排放口、标记、原因"
+    :initial="{ industry: '', kind: '', level: '' }" :behind="['industry', 'kind', 'level']" :row-path="row => `/marks/${row.id}`"
     :shows="['enterpriseName', 'state', 'name', 'fromAt', 'late', 'doubts', 'hours', 'outletName', 'note', 'madeBy', 'madeAt']"
     :looks="{
       fromAt: { label: '时段', kind: 'text', minWidth: 210, includes: ['toAt'], text: row => stretchText(row.fromAt, row.toAt) },

@@ -23,6 +23,7 @@ function openForm(row?: MeterRow) { [editedMeter.value, open.value] = [row, true
 
 <template>
   <ListPage ref="list" name="meters" path="/api/meters" search-for="企业、设备、MN" :row-path="row => `/meters/plants/${row.enterpriseId}`"
+    :lead="({ counts }) => `已监控 ${counts.production ?? 0} 台生产设施、${counts.treatment ?? 0} 台治理设施。生产时治理设施未运行的记录列在本页下方。`"
     :shows="['enterpriseName', 'name', 'kind', 'meterState', 'kw', 'ratedKw', 'at', 'code']" :looks="{ kw: { text: row => kwText(row.kw) } }"
     :empty="{ title: '暂无用电监控点', detail: '先登记企业的用电数采仪，再将每台生产、治理设施的设施编码登记为监控点，并设置联动关系。' }">
     <template #actions><el-button v-if="session.may('editSources')" type="primary" @click="openForm()">登记监控点</el-button></template>

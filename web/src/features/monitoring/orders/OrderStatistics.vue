@@ -4,6 +4,7 @@ import { download, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useDivisions } from '@/frame/divisions'
 import PageTitle from '@/frame/PageTitle.vue'
+import ListLead from '@/ui/list/ListLead.vue'
 import DateTimeText from '@/ui/DateTimeText.vue'
 import DayRange from '@/ui/DayRange.vue'
 import FigureLink from '@/ui/FigureLink.vue'
@@ -27,7 +28,7 @@ const query = computed(() => ({ by: groupBy.value, from: from.value || undefined
 const load = useFollowingLoad(() => get('/api/orders/statistics', query.value))
 useLive('orders', () => void load.reload())
 
-const groups: Record<Table['by'], string> = { class: '按类别', trigger: '按触发项', county: '按县（区）', city: '按市', month: '按月' }
+const groups: Record<Table['by'], string> = { class: '按类别', trigger: '按触发项', county: '按区县', city: '按市', month: '按月' }
 const rates: { key: 'answeredRate' | 'onTimeRate' | 'closedRate', word: string, why: string }[] = [
   { key: 'answeredRate', word: '反馈率', why: '已反馈 ÷（须反馈 − 反馈未到期）' },
   { key: 'onTimeRate', word: '按期率', why: '按期反馈 ÷（须反馈 − 反馈未到期）' },
@@ -50,7 +51,9 @@ const exportTable = () => perform(() => download('/api/orders/statistics/export'
       <LoadState :load="load">
         <template #default="{ data }">
           <EmptyState v-if="data.sum.issued === 0" kind="nothing-found" title="该时段未下发督办单" detail="请更换时段或区域。" />
-          <table v-else class="ruled">
+          <ListLead v-else class="bare" :says="`该时段下发督办 ${data.sum.issued} 件，已办结 ${data.sum.closed} 件，逾期未反馈 ${
+            data.sum.needed - data.sum.answered - data.sum.answerNotDue} 件。点击数字查看清单。`" />
+          <table v-if="data.sum.issued" class="ruled">
             <thead>
               <tr>
                 <th scope="col">{{ groups[data.by].slice(1) }}</th>
@@ -67,7 +70,7 @@ const exportTable = () => perform(() => download('/api/orders/statistics/export'
             </tbody>
           </table>
           <p class="hint note gap-above">
-            数据截至 <DateTimeText :value="data.asOf" />，按下发日期统计；撤销的督办单不计。{{ rates.map(one => `${one.word} = ${one.why}`).join('；') }}。事前预警无需反馈。点击数字查看清单。
+            数据截至 <DateTimeText :value="data.asOf" />，按下发日期统计；撤销的督办单不计。{{ rates.map(one => `${one.word} = ${one.why}`).join('；') }}。事前预警无需反馈。
           </p>
         </template>
       </LoadState>

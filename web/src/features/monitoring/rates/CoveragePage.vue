@@ -4,6 +4,7 @@ import { RouterLink } from 'vue-router'
 import { get } from '@/api/client'
 import { useDivisions } from '@/frame/divisions'
 import PageTitle from '@/frame/PageTitle.vue'
+import ListLead from '@/ui/list/ListLead.vue'
 import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
 import { useFollowingLoad } from '@/ui/useLoad'
@@ -28,7 +29,7 @@ const isBelow = (share: number | null | undefined, target: number) => share !== 
       <PageTitle />
       <el-radio-group v-model="level" aria-label="统计层级" class="no-print">
         <el-radio-button value="city">市</el-radio-button>
-        <el-radio-button value="county">县（区）</el-radio-button>
+        <el-radio-button value="county">区县</el-radio-button>
       </el-radio-group>
       <RatePeriod v-model:from="from" v-model:to="to" class="no-print" />
     </header>
@@ -36,6 +37,8 @@ const isBelow = (share: number | null | undefined, target: number) => share !== 
       <template #default="{ data }">
         <EmptyState v-if="data.total.units === 0" kind="empty" title="未登记重点排污单位" detail="在企业档案的标签中添加“重点排污单位”，即可在此统计其联网情况。" />
         <template v-else>
+          <ListLead class="bare" :says="`${data.total.units > data.total.connected ? `${data.total.units - data.total.connected} 家重点排污单位尚未联网` : '重点排污单位已全部联网'}${
+            isBelow(data.total.product, data.target) ? '，传输有效率未达标' : ''}。点击行政区查看各企业的传输情况。`" />
           <section class="figures outlined gap-below">
             <div><small>重点排污单位</small><b>{{ numberText(data.total.units) }}</b><span class="hint">家（在产）</span></div>
             <div><small>已联网</small><b>{{ numberText(data.total.connected) }}</b><span class="hint">覆盖率 {{ percent(data.total.coverage) }}</span></div>

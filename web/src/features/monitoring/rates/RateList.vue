@@ -25,6 +25,7 @@ const summary = computed(() => load.data.value)
 
 <template>
   <ListPage ref="list" name="rates" path="/api/transmission" search-for="企业、排放口、行政区" :initial="{ level: 'county', from: '', to: '' }"
+    :lead="({ counts }) => (counts.below ? `${counts.below} 项传输有效率未达标。点击名称查看明细。` : Boolean(counts.met) && '传输有效率均已达标。')"
     :row-title="row => row.owner ? `${row.owner} ${row.name}` : row.name"
     :shows="['name', 'met', 'product', 'transmission', 'validity', 'productThen', 'missing', 'invalid', 'due', 'outlets', 'divisionName']"
     :looks="{

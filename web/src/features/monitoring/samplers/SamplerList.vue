@@ -24,6 +24,8 @@ function save() {
 
 <template>
   <ListPage ref="list" name="samplers" path="/api/samplers" search-for="企业、排放口、MN" :row-path="row => `/samplers/${row.id}`"
+    :lead="({ rows, say }) => rows && say('暂无待取的留样',
+      [rows.filter(row => row.full).length, '台采样器有留样待取'], [rows.filter(row => row.expired).length, '台的留样已超过保存期']) + '。'"
     :shows="['enterpriseName', 'outletName', 'automatic', 'room', 'full', 'expired', 'lastAt']"
     :looks="{ full: { text: row => `${row.full} / ${row.bottles}` } }"
     :empty="{ title: '尚未登记自动采样器', detail: '废水排放口的自动采样器由监控中心登记，超标判定作出后自动留样，也可人工下达。' }">

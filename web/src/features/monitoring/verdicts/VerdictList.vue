@@ -12,7 +12,7 @@ const session = useSession()
 </script>
 
 <template>
-  <ListPage name="verdicts" path="/api/verdicts" :states="outcomeTabs" search-for="企业、排放口、因子" :selectable="session.may('checkOrders')"
+  <ListPage name="verdicts" path="/api/verdicts" :states="outcomeTabs" search-for="企业、排放口、因子" :selectable="session.may('checkOrders')" opens-at="exceeded"
     :initial="{ period: '', over: '', from: '', to: '' }" :row-path="row => `/verdicts/${row.id}`" :row-title="row => titleText(row)"
     :shows="['enterpriseName', 'outcome', 'factorName', 'outletName', 'period', 'startAt', 'value', 'limit', 'unit', 'multiple', 'colour']"
     :looks="{

@@ -46,6 +46,7 @@ const postsOf = (row: Account) => row.posts
 
 <template>
   <ListPage ref="list" name="accounts" path="/api/accounts" search-for="姓名、账号" :by-division="false"
+    :lead="({ counts, total, say }) => `共 ${say('', [total, '个账号'], [counts.unused, '个尚未登录'], [counts.loose, '个未关联人员'])}。点击姓名可调整岗位或重置密码。`"
     :shows="['name', 'userName', 'state', 'factor', 'posts']" :looks="{ posts: { text: postsOf, minWidth: 340 } }"
     :states="states" :row-title="row => row.name" :empty="{ title: '暂无账号', detail: '点击“新建账号”，为工作人员或企业建立账号并授予岗位。' }">
     <template #actions>

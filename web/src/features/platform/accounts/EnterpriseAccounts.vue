@@ -40,7 +40,8 @@ const inviteAll = () => issueSlips(async () => {
 
 <template>
   <div class="enterprise-accounts">
-    <ListPage ref="list" :key="listKey" name="enterprise-accounts" path="/api/enterprise-accounts"
+    <ListPage ref="list" :key="listKey" name="enterprise-accounts" path="/api/enterprise-accounts" opens-at="none"
+      :lead="({ counts }) => (counts.none ? `${counts.none} 家企业尚无账号。无账号的企业无法在线反馈督办，请点击右上角的按钮邀请。` : '各企业均已开通账号。')"
       :states="tabsOf(words.EnterpriseAccountState)" search-for="企业名称" :empty="{ title: '暂无企业', detail: '监控中心或监管科室登记、导入污染源后，在此为企业开通账号。' }">
       <template #actions><el-button type="primary" :loading="busy" @click="inviteAll">邀请所有无账号的企业</el-button></template>
       <template #bulk="{ rows }">

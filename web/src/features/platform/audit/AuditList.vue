@@ -34,6 +34,7 @@ function narrowFilter(criteria: Record<string, string>, close: () => void) {
 
 <template>
   <ListPage ref="list" name="audit" path="/api/audit" row-key="position" :columns="columns" sort="-position" :by-division="false"
+    :lead="({ counts, total }) => `近 30 天记录 ${total} 次操作，${counts.refused ? `其中 ${counts.refused} 次被拒绝` : '无被拒绝的操作'}。点击事项查看详情。`"
     :states="[{ key: 'done', word: '成功' }, { key: 'refused', word: '拒绝' }]" search-for="人员、事项、对象编号" :row-title="row => row.title"
     :initial="{ days: '30' }" :behind="['from', 'objectId', 'kind']"
     :empty="{ title: '近30天无审计记录', detail: '每次改动和被拒绝的操作均在此记录，仅可查阅，不可修改。' }">

@@ -23,8 +23,8 @@ const menu = useMenuChoices()
 
 <template>
   <ListPage ref="list" name="jobs" path="/api/jobs" row-key="key" :by-division="false" search-for="任务、失败原因" :row-title="row => row.title"
-    :looks="{ everySeconds: { label: '间隔', kind: 'text', text: intervalText } }">
-    <template #above><p class="hint note inset">每次运行仅处理到期的事项，错过的事项在下次运行时补办；提前运行不会重复处理。</p></template>
+    :lead="({ counts, total }) => `${total} 项定时任务中，${counts.failed ? `${counts.failed} 项运行失败` : '无运行失败'}。错过的事项在下次运行时补办；提前运行不会重复处理。`"
+    :looks="{ everySeconds: { label: '间隔', kind: 'text', text: intervalText }, millis: { none: '无' } }">
     <template v-if="menu.whole" #row-actions="{ row }">
       <el-button size="small" :disabled="row.state === 'running'" @click="run(row)">立即运行</el-button>
     </template>

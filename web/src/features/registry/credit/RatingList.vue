@@ -22,6 +22,8 @@ const addFirmsToNotify = (answer: unknown) => firmsToNotify.value.push(...(answe
 
 <template>
   <ListPage name="credit" path="/api/credit-ratings" opens-at="all" search-for="企业、异议、答复"
+    :lead="({ counts, say }) => say('暂无待办的评价', [counts.told, '项初评尚未公布'], [counts.disputed, '项异议待复核'], [counts.reviewed, '项已复核待公布'],
+      [counts.repairing, '项申请修复']) + '。初评在异议期满后方可公布。'"
     :row-path="row => `/credit/${row.id}`" :shows="['enterpriseName', 'year', 'level', 'points', 'state', 'notice', 'objectUntil', 'publishedOn']"
     :looks="{ year: { text: row => `${row.year}年度` }, notice: { hidden: session.isFirm }, objectUntil: { text: objectionText } }"
     :empty="{ title: '暂无信用评价', detail: purpose }">

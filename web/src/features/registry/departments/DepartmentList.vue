@@ -30,6 +30,7 @@ async function addSelected() {
 
 <template>
   <ListPage name="departments" path="/api/departments" opens-at="all" search-for="全称、别名" :row-path="row => `/departments/${row.id}`"
+    :lead="({ counts }) => `已登记 ${counts.inUse ?? 0} 个外部门。交办、移送和发函时从本名录选择单位；点击名称可补充地址和电话。`"
     :empty="{ title: '尚未登记外部门', detail: '交办、移送和发函时从本名录选择单位。点击“添加常见部门”，可一次添加公安、住建、城管、水利部门和各乡镇。' }">
     <template #actions="{ reload }">
       <template v-if="session.may('checkOrders')">

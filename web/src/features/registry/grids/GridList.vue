@@ -1,21 +1,23 @@
 <script setup lang="ts">
-import { ref, shallowRef } from 'vue'
+import { computed, ref, shallowRef } from 'vue'
 import { useRouter } from 'vue-router'
-import { call } from '@/api/client'
+import { call, getAll } from '@/api/client'
 import type { RowOf } from '@/api/served'
+import { useDivisions } from '@/frame/divisions'
 import { useSession } from '@/frame/session'
 import RequestForm from '@/ui/RequestForm.vue'
 import ListPage from '@/ui/ListPage.vue'
 import PhoneNumber from '@/ui/PhoneNumber.vue'
 import { perform } from '@/ui/feedback'
 import { isoText, plainText } from '@/ui/format'
+import { useLive } from '@/ui/useLive'
+import { useFollowingLoad } from '@/ui/useLoad'
 import GridBorder from './GridBorder.vue'
 import GridForm from './GridForm.vue'
 import GridWalks from './GridWalks.vue'
 
 type Row = RowOf<'/api/grids'>
-const session = useSession()
-const router = useRouter()
+const [session, router, divisions] = [useSession(), useRouter(), useDivisions()]
 const isEditOpen = ref(false)
 const isEntryOpen = ref(false)
 const isBorderOpen = ref(false)
@@ -28,10 +30,15 @@ async function startPatrol(row: Row) {
   const round = row.underWay ? { id: row.underWay } : await perform(() => call('POST', `/api/grids/${row.id}/patrols/start`))
   if (round) await openPatrol(round)
 }
+
+const grids = useFollowingLoad(() => getAll('/api/grids', divisions.scope))
+useLive('grids', () => void grids.reload())
+const late = computed(() => grids.data.value?.filter(grid => grid.late).map(grid => plainText(grid.name)))
 </script>
 
 <template>
   <ListPage name="grids" path="/api/grids" search-for="网格、网格长、网格员" :row-title="row => row.name"
+    :lead="() => late && (late.length ? `${late.length} 个网格逾期未巡查。请督促${late.slice(0, 5).join('、')}${late.length > 5 ? '等' : ''}开展巡查。` : '各网格均已按时巡查。')"
     :shows="['name', 'late', 'lastAt', 'keeper', 'walks', 'coverage', 'minutes', 'problems', 'workers', 'parent']"
     :empty="{ title: '暂无网格', detail: '由监管科室或监控中心岗位按市、县、乡镇划定网格，登记网格长和网格员；巡查发现的问题登记为线索，检查和处罚由执法人员办理。' }">
     <template #actions>

@@ -282,7 +282,7 @@ useLive('imports', () => void refreshProgress())
     </ImportCheck>
     <template v-if="!brought && !batch && !columns && !multiBatch">
       <WatchedFolder v-if="measurements" :kind="kind" @open="openMany" />
-      <RecentImports :past="pastImports" @undone="clearBatch" />
+      <RecentImports :past="only ? pastImports.filter(one => kinds.some(each => each.name === one.kindName)) : pastImports" @undone="clearBatch" />
     </template>
     <PasswordSlips v-model="slips" />
   </article>

@@ -22,6 +22,8 @@ function onCreated(id: string) {
 
 <template>
   <ListPage name="people" path="/api/people" :states="states" search-for="姓名、拼音首字母、证号"
+    :lead="({ counts, say }) => say('暂无持有效执法证的人员', [counts.valid, '人执法证有效'], [counts.expiring, '人即将到期'], [counts.expired, '人已过期'],
+      [counts.lapsed, '人未复训失效']) + '。证件失效的人员不能承办，请及时换证或复训。'"
     :shows="['name', 'state', 'organisation', 'jobTitle', 'certificate', 'validTo', 'daysLeft', 'post', 'divisionName']"
     :looks="{
       state: { text: row => row.state, words: certificateStates },

@@ -24,12 +24,12 @@ const columns: Column<RowOf<'/api/vehicles'>>[] = [
 
 <template>
   <ListPage name="vehicles" path="/api/vehicles" topic="vehicles" :columns="columns" search-for="号牌前几位，如陕H12"
+    :lead="({ total }) => `${total} 辆车最近一次检验不合格。点击号牌查看检验记录；输入号牌前几位可查找全部车辆。`"
     :initial="{ every: '' }" :row-title="row => row.id"
     :empty="{ title: '未找到车辆', detail: '机动车和非道路移动机械及其检验结果，可通过表格批量导入。' }">
     <template #filters="{ filter }">
       <el-checkbox :model-value="filter.every === 'true'" label="包含检验合格的车辆" @change="on => { filter.every = on ? 'true' : '' }" />
     </template>
-    <template #above><p class="hint note inset">输入号牌前几位可查找全部车辆；默认列出最近检验不合格的车辆。</p></template>
     <template #actions>
       <el-button v-if="session.may('editSources')" @click="$router.push('/sources/import?kind=vehicles')">导入</el-button>
       <RequestButton path="/api/vehicles" word="登记" title="登记移动源" permission="editSources" />

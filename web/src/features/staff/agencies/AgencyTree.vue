@@ -4,6 +4,7 @@ import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import PageTitle from '@/frame/PageTitle.vue'
+import ListLead from '@/ui/list/ListLead.vue'
 import FigureLink from '@/ui/FigureLink.vue'
 import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
@@ -34,6 +35,7 @@ const lineOf = (unit: Unit): Line => ({
 const lines = computed(() => (load.data.value ?? []).map(lineOf))
 const chartLines = computed(() => (lines.value.length === 1 && lines.value[0]!.children) || lines.value)
 const figures = { established: '在编', onPost: '在岗', lent: '借出', borrowed: '借入', certified: '持证', uncertified: '缺证', lapsed: '培训超期', unfiled: '未建档' }
+const sum = (key: keyof typeof figures) => lines.value.reduce((all, line) => all + (line.strength[key].value ?? 0), 0)
 
 const openedId = ref<string>()
 const flattenUnits = (units: readonly Unit[]): Unit[] => units.flatMap(unit => [unit, ...flattenUnits(unit.below)])
@@ -46,6 +48,7 @@ const shownUnit = computed(() => flattenUnits(load.data.value ?? []).find(unit =
     <LoadState :load="load">
       <EmptyState v-if="!lines.length" kind="empty" title="暂无机构" detail="安全管理员登记机构后，在此登记各级编制，与实有人员对照。" />
       <template v-else>
+        <ListLead class="bare" :says="`在岗 ${sum('onPost')} 人，持证 ${sum('certified')} 人，缺证 ${sum('uncertified')} 人。点击下表的数字查看名单。`" />
         <StrengthChart :units="chartLines" class="card" />
         <section class="card">
           <el-table :data="lines" row-key="id" default-expand-all size="small">

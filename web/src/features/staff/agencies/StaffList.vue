@@ -18,6 +18,7 @@ const units = useLoad(() => getAll('/api/organisations'))
 
 <template>
   <ListPage name="staff-files" path="/api/staff-files" :states="states" search-for="姓名、单位" :by-division="false"
+    :lead="({ counts, say }) => `${say('暂无在岗人员', [counts.onPost, '人在岗'], [counts.certified, '人持证'], [counts.uncertified, '人缺证'], [counts.lapsed, '人培训超期'])}。`"
     :row-path="row => `/people/${row.id}`"
     :looks="{ presence: { text: row => (row.seconded ? `${words.CareerNoteKind[row.seconded].word} ${row.secondedDays} 天` : '在岗') } }"
     :empty="{ title: '暂无人员', detail: '安全管理员登记人员后，在各人员档案中填写编制、学历和借调。' }">

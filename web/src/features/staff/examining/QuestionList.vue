@@ -23,7 +23,7 @@ async function remove(row: Row, reload: () => Promise<void>) {
 </script>
 
 <template>
-  <ListPage name="exam-questions" path="/api/exam-questions" :by-division="false" search-for="题干"
+  <ListPage name="exam-questions" path="/api/exam-questions" :by-division="false" search-for="题干" :lead="({ total }) => `题库共 ${total} 题。考试按课程从题库组卷；点击题干可修改。`"
     :looks="{ options: { text: optionsText }, solution: { text: row => answerText(row, row.solution) } }"
     :empty="{ title: '题库暂无试题', detail: '每门课程有独立题库。请先开设课程，再逐题录入，或导入现成的 Excel 表。' }" @open="row => form?.correct(row)">
     <template #filters="{ filter }">

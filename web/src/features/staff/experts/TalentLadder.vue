@@ -8,7 +8,7 @@ defineProps<{ ladder: Schemas['ListExpertsLadder'] }>()
 
 <template>
   <section class="ladder" aria-label="人才梯队">
-    <div>
+    <div :class="{ plain: !ladder.hasGoals }">
       <p v-for="{ code, goal, people } in ladder.grades" :key="code" class="rung">
         <span>{{ people.title }}</span>
         <span class="track"><i v-if="ladder.hasGoals" :style="{ width: `${Math.min(100, 100 * (people.value ?? 0) / goal)}%` }" /></span>
@@ -24,7 +24,7 @@ defineProps<{ ladder: Schemas['ListExpertsLadder'] }>()
 
 <style scoped>
 .ladder { display: flex; flex: none; flex-wrap: wrap; gap: var(--gap-3) var(--gap-6); padding: var(--gap-3) var(--gap-4); }
-.ladder > * { flex: 1 1 380px; min-width: 0; }
+.ladder > * { flex: 1 1 380px; min-width: 0; } .ladder > .plain { flex: 0 1 13em; }
 .rung { display: grid; grid-template-columns: 4.5em minmax(0, 1fr) 6.5em; align-items: center; gap: var(--gap-3); margin: 0 0 var(--gap-1); }
 .track { border-radius: 6px; background: var(--line); overflow: hidden; }
 .track i { display: block; height: 12px; background: var(--series-1); }
