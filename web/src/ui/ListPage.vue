@@ -256,7 +256,8 @@ defineExpose({ reload: load.reload, filter, state, rows })
   </ListSummary>
   <div v-else class="list-page print-whole" :class="{ few: hasFew }">
     <header class="head">
-      <ListHeading :title="heading" :has-steps="hasSteps" :pressing="pressingCounts" :counts="opening === UNFINISHED && !filtered && total ? counts : undefined" />
+      <ListHeading :title="heading" :has-steps="hasSteps" :pressing="pressingCounts"
+        :counts="opening === UNFINISHED && !filtered && total ? counts : undefined" />
       <div class="actions no-print">
         <div class="tools">
           <el-button v-if="hasFew && !isEmpty" :icon="Search" @click="wantsFilters = true">筛选</el-button>

@@ -1,6 +1,6 @@
 // The frame itself: signing in and out, tabs, search, keyboard.
 import { picture } from './hands.mjs'
-import { base, menuOf, openWindow, settled, signIn, visit } from './house.mjs'
+import { asPages, base, menuOf, openWindow, settled, signIn, visit } from './house.mjs'
 import { walk } from './stations.mjs'
 
 async function wrongPassword() {
@@ -107,6 +107,13 @@ async function favouritesStay() {
 }
 
 async function listsShareAPage() {
+  // The city starts without any problem, and a list without rows is only named.
+  const lead = await openWindow()
+  await signIn(lead.page, 'zhidui')
+  const data = { source: 'superior', matter: '渣堆未苫盖', target: '河滩渣场', division: '611002' }
+  const listed = await lead.page.request.post(`${base}/api/problems`, { headers: asPages, data })
+  if (!listed.ok()) throw new Error(await listed.text())
+  await lead.context.close()
   const { page, context, take } = await openWindow()
   await signIn(page, 'zhifa1')
   const entries = page.locator('.side-menu .entry')

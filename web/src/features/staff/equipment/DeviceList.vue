@@ -26,8 +26,8 @@ const openDevice = (createdDevice: unknown) => router.push(`/equipment/${(create
 </script>
 
 <template>
-  <ListPage name="equipment" path="/api/equipment" opens-at="all" sort="deadline" :states="states" search-for="编号、种类、型号、借用人" :row-path="row => `/equipment/${row.id}`"
-    :selectable="session.may('keepEquipment')" :empty="{ title: '尚未登记装备', detail: '导入现有的资产清单，或逐件登记；打印标签后即可扫码借还和查看档案。' }">
+  <ListPage name="equipment" path="/api/equipment" opens-at="all" :states="states" search-for="编号、种类、型号、借用人" :row-path="row => `/equipment/${row.id}`"
+    sort="deadline" :selectable="session.may('keepEquipment')" :empty="{ title: '尚未登记装备', detail: '导入现有的资产清单，或逐件登记；打印标签后即可扫码借还和查看档案。' }">
     <template #filters="{ filter }">
       <ChoiceSelect v-model="filter.organisationId" label="所属单位" :choices="holders" />
       <ChoiceSelect v-model="filter.kind" label="种类" :choices="kinds" />
