@@ -98,7 +98,7 @@ public static class RegistryModule
             )
             .AddAttachments<RegistryDb, CreditRating>(nameof(CreditRating.FileIds), Permission.ReadSources)
             .AddScoped<Rate>();
-        services.AddScoped<IComplianceHistory, CreditConduct>().AddScoped<ICredit, CreditQuestions>();
+        services.AddScoped<IComplianceHistory, CreditConduct>().AddScoped<ICredit, CreditQuestions>().AddScoped<Pages.SourceStanding>();
         services
             .AddWorkflow<RegistryDb, ThirdParty>(ThirdPartyStateMachine.Table)
             .Corrects<ThirdParty>(it =>

@@ -31,7 +31,19 @@ internal sealed record StableSourceSummary(
     CreditLevel? Credit,
     string Kind,
     string KindName
-);
+)
+{
+    /// <summary>Day of the last inspection that officers reported. Only the bureau's staff are told, and only for today's list.</summary>
+    [PagesOnly]
+    public DateOnly? LastVisitOn { get; init; }
+
+    /// <summary>Problems that are not closed and confirmed violations on which nothing is decided; null as for <see cref="LastVisitOn"/>.</summary>
+    [PagesOnly]
+    public int? OpenProblems { get; init; }
+
+    [PagesOnly]
+    public DateOnly? PermitUntil { get; init; }
+}
 
 internal sealed record StableSource(
     string Id,

@@ -17,6 +17,7 @@ const string help = """
            --pages URL           its people too: plants mark, an officer reviews, messages are taken (demo accounts only)
            --messages-port P     where the people's telephones listen (default: the port after --port)
            --with-demo           given by `qingjian demo`, which then hears the progress and lets a new city play its last weeks
+           --first-day DAY       given by `qingjian demo`: before that day, plants exceed only where a supervision order follows
       crowd --loggers N          N loggers of one kind, each sending real-time data
            --mn-prefix P         their MNs are P, 8 digits, padded to 24 (default 99)
            --every SECONDS       interval of real-time data (default 60)
@@ -66,6 +67,8 @@ switch (options.Command)
 {
     case "city":
         plants = CityPlants.Read(options.Text("file", Path.Combine(AppContext.BaseDirectory, "demo", "city.json")));
+        if (options.TextOrNull("first-day") is { } firstDay)
+            plants = plants.ConvertAll(plant => plant with { FirstDay = DateOnly.Parse(firstDay, CultureInfo.InvariantCulture) });
         own = plants.Count;
         // A stranger whose MN nobody has registered: the gateway shows it and does not answer.
         plants.Add(Plant.OfCrowd(1, "97"));

@@ -13,31 +13,55 @@ internal sealed class Scales(MattersDb db, Rulebook book, CaseLaw law, GatherKno
 {
     public async Task<IReadOnlyList<DiscretionTable>> ListTables(Case caseFile, Violation violation, CancellationToken ct)
     {
-        DateOnly[] days = [violation.ActTo, db.Today];
         string[] causes = [violation.CauseCode, violation.Law?.Chosen.Code ?? violation.CauseCode];
         var tier = violation.Law is { } basis ? TierChoice.KeyOf(basis.Chosen) : "";
+        var subject = new Subject(
+            caseFile.Division,
+            causes,
+            tier,
+            violation.ActTo,
+            caseFile.Party.Post is not null,
+            await FindElement(caseFile, violation, ct)
+        );
+        var tables = await ListApplicable(subject, ct);
+        if (!await known.IsSewagePlant(caseFile, ct))
+            tables = tables.ConvertAll(FirstScale.Keep);
+        return tables.ConvertAll(table => FitToLaw(table, violation));
+    }
+
+    /// <summary>The tables that a firm's violation of today would be weighed by, fitted to the range of the basis.</summary>
+    public async Task<List<DiscretionTable>> ListTables(LawCandidate basis, decimal? counted, CancellationToken ct)
+    {
+        var element = law.FindCause(basis.Code, db.Today)?.Element is ("water" or "air") and var medium ? medium : null;
+        var tables = await ListApplicable(new(db.Caller.DivisionCode, [basis.Code], TierChoice.KeyOf(basis), db.Today, IsPerson: false, element), ct);
+        return tables.ConvertAll(table => FitToLaw(table, basis, counted));
+    }
+
+    /// <summary>What decides which tables apply.</summary>
+    private sealed record Subject(string Division, string[] Causes, string Tier, DateOnly ActDay, bool IsPerson, string? Element);
+
+    private async Task<List<DiscretionTable>> ListApplicable(Subject subject, CancellationToken ct)
+    {
+        var (division, causes, tier, actDay, isPerson, element) = subject;
+        DateOnly[] days = [actDay, db.Today];
         var ownTables = await OwnTable
-            .QueryConfirmedFor(db, caseFile.Division)
+            .QueryConfirmedFor(db, division)
             .Where(each => !each.IsItem && (each.Tiers == "" || (tier != "" && each.Tiers.Contains(tier))))
             .ToListAsync(ct);
         ownTables.RemoveAll(each => each.Tiers.Length > 0 && !each.TierKeys().Contains(tier));
         // A table for the cause was written for the fine on the firm. A responsible person gets the tables of their own tier and those for all causes.
-        var isPerson = caseFile.Party.Post is not null;
         ownTables.RemoveAll(each => isPerson && each.Tiers.Length == 0 && each.Causes.Length > 0);
         IEnumerable<DiscretionTable> ListShipped(DateOnly day) =>
             causes.SelectMany(cause => book.DiscretionFor(cause, day)).Where(each => !isPerson || each.AllCauses);
-        var element = await FindElement(caseFile, violation, ct);
         var tables = days.SelectMany(day => ListNearestTables(ownTables, causes, day).Concat(ListShipped(day)))
             .Where(table =>
-                caseFile.Division.StartsWith(table.Province, StringComparison.Ordinal) && (table.Element is null || element is null || table.Element == element)
+                division.StartsWith(table.Province, StringComparison.Ordinal) && (table.Element is null || element is null || table.Element == element)
             )
             .DistinctBy(table => table.Rule.Id)
             .ToList();
         if (tables.Exists(table => !table.ExampleOnly))
             tables.RemoveAll(table => table.ExampleOnly);
-        if (!await known.IsSewagePlant(caseFile, ct))
-            tables = tables.ConvertAll(FirstScale.Keep);
-        return [.. tables.OrderBy(table => !table.NationalFactors).ThenBy(table => table.AllCauses).Select(table => FitToLaw(table, violation))];
+        return [.. tables.OrderBy(table => !table.NationalFactors).ThenBy(table => table.AllCauses)];
     }
 
     public async Task<ItemOnCase?> FindItem(Case caseFile, Violation one, string itemId, CancellationToken ct)
@@ -73,9 +97,11 @@ internal sealed class Scales(MattersDb db, Rulebook book, CaseLaw law, GatherKno
     public async Task<string?> DescribeOutlier(Case caseFile, Violation violation, Money yuan, CancellationToken ct) =>
         (await like.FindSimilar(caseFile, violation, ct)).Spread?.DescribeOutlier(yuan);
 
-    private static DiscretionTable FitToLaw(DiscretionTable table, Violation violation) =>
-        violation.Law?.Chosen.Tier?.Fine is { } fine && table.Model == "bands" ? table.ForTier(fine, violation.Law.Counted)
-        : violation.Law?.Range() is { } range ? table.ForRange(range)
+    private static DiscretionTable FitToLaw(DiscretionTable table, Violation violation) => FitToLaw(table, violation.Law?.Chosen, violation.Law?.Counted);
+
+    private static DiscretionTable FitToLaw(DiscretionTable table, LawCandidate? basis, decimal? counted) =>
+        basis?.Tier?.Fine is { } fine && table.Model == "bands" ? table.ForTier(fine, counted)
+        : basis?.Range(counted) is { } range ? table.ForRange(range)
         : table;
 
     // Finds the nearest bureau's table, in the version in force on the day. A table for the tier takes precedence over one for the cause, and that over one for

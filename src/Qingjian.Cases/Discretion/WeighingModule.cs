@@ -17,6 +17,7 @@ internal static class WeighingModule
         services
             .AddRows(Map)
             .AddScoped<IDiscretionServices, Scales>()
+            .AddScoped<Scales>()
             .AddScoped<GatherKnown>()
             .AddScoped<Matters.Contract.IOwnBenchmarks, OwnBenchmarks>()
             .AddScoped<KnownResults>()
@@ -40,6 +41,7 @@ internal static class WeighingModule
         var ownTables = app.MapGroup("/api/discretion-tables").WithTags("discretion");
         ownTables.MapPost("/", ImportTable.Handle).Requires(Permission.DispatchTasks).WithSummary("导入裁量表");
         ownTables.MapPost("/sheets", ImportSheets.Handle).Requires(Permission.ReadDrafts).WithSummary("预览或者导入省里原样的裁量表和不予处罚目录");
+        ownTables.MapPost("/try", TryFine.Handle).Requires(Permission.ReadCases).WithSummary("不立案试算罚款，不保存");
         ownTables.MapWorkflow(OwnTableStateMachine.Table, ShowTables.Definition);
         ShowTables.Map(ownTables, app.MapGroup("/api/shipped-discretion-tables").WithTags("discretion"));
         var grounds = app.MapGroup("/api/case-grounds").WithTags("discretion");

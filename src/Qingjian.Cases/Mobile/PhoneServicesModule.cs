@@ -64,6 +64,7 @@ internal static class PhoneServicesModule
             )
             .AddAttachments<MattersDb>(Permission.ReadCases, (db, file) => db.Set<PhoneService>().Where(each => each.ReceiptId == file))
             .AddScoped<PapersToServe>()
+            .AddScoped<PrintPapersToServe>()
             .AddScoped<ReceiveReceipt>()
             .AddScoped<ReceiveExported>()
             .AddScoped<OfferSourceFile>()
@@ -77,6 +78,12 @@ internal static class PhoneServicesModule
             .WithTags("field")
             .Requires(Permission.ServeDocuments)
             .WithSummary("可以带到现场送达的文书");
+        app.MapGroup("/api")
+            .MapGet("/papers-to-serve/pdf", (PrintPapersToServe papers, CancellationToken ct) => papers.Handle(ct))
+            .WithTags("papers")
+            .Requires(Permission.ServeDocuments)
+            .Produces<string>(StatusCodes.Status200OK, "application/pdf")
+            .WithSummary("本人的待送达文书及空白送达回证，合为一个 PDF");
         var services = app.MapGroup("/api/phone-services").WithTags("cases");
         services
             .MapPost("/", (ReceiveReceipt.Request request, ReceiveReceipt receive, MattersDb db, CancellationToken ct) =>

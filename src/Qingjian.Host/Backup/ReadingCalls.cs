@@ -22,6 +22,7 @@ internal static class ReadingCalls
         "POST /api/cross-checks/try",
         "POST /api/cross-checks/try/rows",
         "POST /api/cross-tables/propose",
+        "POST /api/discretion-tables/try",
         "POST /api/field/order-form",
         "POST /api/grids/borders/read",
         "POST /api/imports/{kind}/columns",

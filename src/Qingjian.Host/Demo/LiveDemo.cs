@@ -51,7 +51,7 @@ internal static class LiveDemo
         var pagesUrl = new Uri(app.Urls.First()) is { Scheme: "https" } open ? $"http://127.0.0.1:{open.Port}" : app.Urls.First();
         var gatewayPort = app.Configuration["Gateway:Port"]!;
         var folder = app.Services.GetRequiredService<MainDatabase>().Folder;
-        using var simulatorProcess = StartSimulator(app, pagesUrl, gatewayPort);
+        using var simulatorProcess = StartSimulator(app, pagesUrl, gatewayPort, ReadFirstDay(folder, demoClock));
         Console.WriteLine(
             $"""
 
@@ -135,7 +135,16 @@ internal static class LiveDemo
         }
     }
 
-    private static Process? StartSimulator(WebApplication app, string pagesUrl, string gatewayPort)
+    // Each start sends the loggers' history again, which has to stay as the first start sent it. Null for a city whose past was not played.
+    private static string? ReadFirstDay(string folder, DemoClock? demoClock)
+    {
+        var file = Path.Combine(folder, "first-day");
+        if (demoClock is not null)
+            File.WriteAllText(file, BeijingTime.DayOf(demoClock.Present).ToString("O", CultureInfo.InvariantCulture));
+        return File.Exists(file) ? File.ReadAllText(file) : null;
+    }
+
+    private static Process? StartSimulator(WebApplication app, string pagesUrl, string gatewayPort, string? firstDay)
     {
         var demo = app.Configuration.GetSection("Demo").Get<DemoOptions>()!;
         var program = Path.Combine(AppContext.BaseDirectory, demo.Simulator);
@@ -157,6 +166,7 @@ internal static class LiveDemo
             demo.HistoryDays.ToString(CultureInfo.InvariantCulture),
             "--more",
             demo.MoreLoggers.ToString(CultureInfo.InvariantCulture),
+            .. firstDay is null ? [] : new[] { "--first-day", firstDay },
             "--with-demo",
         ];
         // A simulator that is built but not installed has no runtime of its own, so it is run by the host executable of this program.

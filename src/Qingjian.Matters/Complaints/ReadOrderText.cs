@@ -31,7 +31,7 @@ internal static partial class ReadOrderText
     internal sealed record UnsurePiece(string Label, string Value);
 
     public static void Map(RouteGroupBuilder complaints) =>
-        complaints.MapPost("/read-order", Handle).Requires(Permission.RegisterComplaints).WithSummary("读出粘贴的热线工单里的各项内容，不保存");
+        complaints.MapPost("/read-order", Handle).Requires(Permission.TakeComplaints).WithSummary("读出粘贴的热线工单里的各项内容，不保存");
 
     private static Outcome<Order> Handle([Validated] Request request, MattersDb db, IDivisions divisions) =>
         Read(request.Text, [.. divisions.Counties(db.Caller.DivisionCode)]);

@@ -24,7 +24,7 @@ internal static class RegisterComplaint
     /// <param name="Code">For the informant, who follows it on the public site.</param>
     internal sealed record Registered(string Id, string Number, string Code);
 
-    public static void Map(RouteGroupBuilder complaints) => complaints.MapPost("/", Handle).Requires(Permission.RegisterComplaints).WithSummary("登记信访举报");
+    public static void Map(RouteGroupBuilder complaints) => complaints.MapPost("/", Handle).Requires(Permission.TakeComplaints).WithSummary("登记信访举报");
 
     private static async Task<Outcome<Registered>> Handle(
         [Validated] Request request,

@@ -35,10 +35,7 @@ internal sealed partial class SuggestForComplaint(MattersDb db, LanguageModel mo
 
     public static void Map(RouteGroupBuilder complaints)
     {
-        complaints
-            .MapPost("/suggestion", SuggestForTyped)
-            .Requires(Permission.RegisterComplaints)
-            .WithSummary("请智能助手为正在登记的举报建议类别、区县和企业");
+        complaints.MapPost("/suggestion", SuggestForTyped).Requires(Permission.TakeComplaints).WithSummary("请智能助手为正在登记的举报建议类别、区县和企业");
         complaints.MapPost("/{id}/suggestion", SuggestForStored).Requires(Permission.TriageClues).WithSummary("请智能助手为已登记的举报建议类别、区县和企业");
     }
 

@@ -28,6 +28,9 @@ internal sealed record Statute(
     /// <summary>Says which days or articles the legal desk has entered as suspended or repealed.</summary>
     public IReadOnlyList<string> Notices { get; init; } = [];
 
+    /// <summary>The limits are those of a policy, which bind only where a permit states them.</summary>
+    public bool IsPolicy { get; init; }
+
     /// <summary>When a text that the bureau loaded was confirmed.</summary>
     [JsonIgnore]
     public DateTimeOffset ConfirmedAt { get; init; }
@@ -41,12 +44,19 @@ internal sealed record Statute(
     public static Statute FromStandard(LimitStandard standard, Rulebook book, DateOnly day)
     {
         var days = standard.InForceNew == standard.InForceExisting ? "" : $"现有企业自{BeijingTime.InChinese(standard.InForceExisting)}起执行";
-        var heading = standard.Authority == LimitAuthority.Policy ? "政策要求，排污许可证载明的才有约束力" : days;
+        var (isPolicy, changes) = (standard.Authority == LimitAuthority.Policy, book.ChangesSince(standard.Rule).Where(change => !change.Replaced).ToList());
         var tables =
             from category in standard.Categories
             let lines = category.InWords(code => book.FactorOn(code, day)?.Name ?? code, UnitText.Format)
-            select new StatuteArticle(Number: null, FormatLabel(category), heading, [.. lines]);
-        return FromTables(standard.Rule.Id, standard.Rule, book, [.. tables]);
+            select new StatuteArticle(Number: null, FormatLabel(category), HeadingOf(category), [.. lines]);
+        return FromTables(standard.Rule.Id, standard.Rule, book, [.. tables]) with { IsPolicy = isPolicy };
+
+        string HeadingOf(LimitCategory category) =>
+            isPolicy ? "政策要求，排污许可证载明的才有约束力"
+            : category.Name.Contains("修改单", StringComparison.Ordinal) ? DescribeAmendment(category, changes)
+            // A table for some units alone, or for special areas, has days of its own, which the law files do not record.
+            : category.ForExisting is not null || category.Name.Contains("特别", StringComparison.Ordinal) ? ""
+            : days;
     }
 
     /// <summary>The limits of a noise standard as one table, whose heading is the file's note.</summary>
@@ -71,6 +81,13 @@ internal sealed record Statute(
             Whole: false,
             tables
         );
+
+    // The days of the standard itself do not hold for a table of its amendment. Where no single day is recorded, the opening words of its note give them.
+    private static string DescribeAmendment(LimitCategory category, List<StandardChange> changes) =>
+        changes.SelectMany(change => change.Moves).FirstOrDefault(move => move.To == category.Name) is { } move
+            ? $"修改单自{BeijingTime.InChinese(move.Since)}起执行"
+        : changes is [var only] ? only.Text.Split('：', '。', '（')[0]
+        : "实施日期以修改单为准";
 
     private static string FormatLabel(LimitCategory category) =>
         category.ForExisting is { } existing && !category.Name.Contains(existing ? "现有" : "新建", StringComparison.Ordinal)

@@ -62,6 +62,7 @@ internal static class InquiryModule
             .AddScoped<MakeTask>()
             .AddScoped<CarryFindings>()
             .AddScoped<VisitBudget>()
+            .AddScoped<IComplianceHistory, LastVisits>()
             .AddScoped<VisitApproval>()
             .AddScoped<CrewFitness>()
             .AddScoped<IInboxSource, RecusalInbox>()

@@ -57,7 +57,12 @@ internal static class ListSamples
 
     private static ColouredLabel DescribeOutcome(Row row) =>
         new(
-            row.Verdict?.Outcome.InChinese() ?? (row.Reports.Count > 0 ? "见报告" : "没有结果"),
+            row.Verdict?.Outcome.InChinese()
+                ?? (
+                    row.Reports.Count > 0 ? "见报告"
+                    : row.State == FieldSampleState.Void ? "无结果"
+                    : "待出结果"
+                ),
             row.Verdict?.Outcome == MeasurementOutcome.Exceeded ? Tone.Bad : Tone.Plain
         );
 

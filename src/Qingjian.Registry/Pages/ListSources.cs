@@ -58,6 +58,9 @@ internal static class ListSources
         ["labels"] = new("规则标签", 21),
         ["risk"] = new("风险等级", 20) { FormatAs = CellKind.State, EmptyText = "未计算" },
         ["credit"] = new("信用等级", 22) { FormatAs = CellKind.State, EmptyText = "未评价" },
+        ["lastVisitOn"] = new("最近检查"),
+        ["openProblems"] = new("未办结问题（个）"),
+        ["permitUntil"] = new("许可证有效期至"),
     };
 
     public static void Map(RouteGroupBuilder sources) => Definition.Map<Filter>(sources);
@@ -84,13 +87,14 @@ internal static class ListSources
         Divisions divisions,
         Conditions conditions,
         PastSources past,
+        SourceStanding standing,
         CancellationToken ct
     ) =>
         !db.Caller.May(Permission.ReadSources)
             ? (await BuildCurrentRows(enterprises, db, law.Now, divisions, conditions, ct)).ConvertAll(row =>
                 ToReporterRow(row, Conditions.FromState(row.State, row.Kind, law.Now))
             )
-        : filter.On is null ? await BuildCurrentRows(enterprises, db, law.Now, divisions, conditions, ct)
+        : filter.On is null ? await standing.AddTo(await BuildCurrentRows(enterprises, db, law.Now, divisions, conditions, ct), ct)
         : [.. enterprises.Select(past.ToRow)];
 
     private static StableSourceSummary ToReporterRow(StableSourceSummary row, SourceCondition registeredCondition) =>

@@ -126,6 +126,24 @@ public sealed class DemoCityTests
             }
     }
 
+    [Fact]
+    public void Before_its_first_start_the_city_exceeds_only_on_the_mornings_of_its_supervision_orders()
+    {
+        var first = new DateTime(2027, 1, 10);
+        var exceeding =
+            from each in CityPlants.Read(City).Index()
+            let plant = each.Item with
+            {
+                FirstDay = DateOnly.FromDateTime(first),
+            }
+            from factor in plant.Factors
+            where factor.Code == Script.Worst(plant)
+            from hour in Enumerable.Range(0, 28 * 24).Select(at => first.AddDays(-30).AddHours(at))
+            where Script.Excess(plant, each.Index, factor, hour) > 1
+            select $"{each.Index} {hour.DayOfWeek}";
+        exceeding.Distinct().ShouldBe(["4 Tuesday", "4 Thursday", "9 Tuesday", "9 Thursday"], ignoreOrder: true);
+    }
+
     [Theory]
     [InlineData(1, 2)]
     [InlineData(4, 6)]

@@ -298,17 +298,20 @@ internal sealed class CaseOffice(Func<string, CancellationToken, Task<Person>> s
         );
     }
 
-    private async Task Serve(JsonElement made, CancellationToken ct) =>
+    private Task Serve(JsonElement made, CancellationToken ct) => Serve(officer, File, made.Text("paperId"), (receiver, "当事人办公室"), Today, ct);
+
+    /// <summary>Records that a paper of a case was handed to the party's contact.</summary>
+    public static async Task Serve(Person officer, string file, string paperId, (string Receiver, string Place) to, DateOnly day, CancellationToken ct) =>
         await officer.Take(
-            File,
-            $"papers/{made.GetProperty("paperId")}/serve",
+            file,
+            $"papers/{paperId}/serve",
             new
             {
                 method = "direct",
-                receiver,
+                receiver = to.Receiver,
                 receiverRelation = "负责收件的人",
-                place = "当事人办公室",
-                receivedOn = Today,
+                place = to.Place,
+                receivedOn = day,
                 proofFileId = await officer.Upload("paper.jpg", ct),
             },
             ct

@@ -93,6 +93,17 @@ internal sealed class CrimeOffice(Func<string, CancellationToken, Task<Person>> 
             statement = "没有意见。",
         };
         await officer.Take($"api/seizures/{id}", "seize", done, ct);
+        // The decision and its list are handed over on the spot.
+        foreach (var paper in (await officer.Get("api/field/papers", ct)).GetProperty("papers").EnumerateArray())
+            if (file == $"api/cases/{paper.GetProperty("owner").Text("id")}")
+                await CaseOffice.Serve(
+                    officer,
+                    file,
+                    paper.Text("id"),
+                    (SiteVisit.Contact, "电镀车间"),
+                    DateOnly.FromDateTime(at.ToOffset(new(8, 0, 0)).DateTime),
+                    ct
+                );
     }
 
     // The police decline, and the bureau turns to the procuratorate.

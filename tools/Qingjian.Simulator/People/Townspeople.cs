@@ -58,7 +58,7 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Dns
             var (field, desk, back) = (new FieldOffice(As, server), new FrontDesk(As, server), new BackOffice(As, server));
             var orders = new PastOrders(As, plants, gateway, server);
             Matter[] single = [new DustChecklist(As, server).Week(ct), new TrainingCentre(As, server).Term(ct)];
-            await diary.Play([.. field.Matters(ct), .. desk.Matters(ct), .. back.Matters(ct), .. orders.Matters(ct), .. single], Today);
+            await diary.Play([.. field.Matters(ct), .. desk.Matters(ct), .. back.Matters(ct), .. orders.Matters(workdays, Today, ct), .. single], Today);
             server.MoveTo(clock.GetUtcNow().AddSeconds(-10));
             await orders.Send(days: 2, ct);
             return true;

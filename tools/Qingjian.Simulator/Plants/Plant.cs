@@ -34,6 +34,9 @@ internal sealed record Plant(
     /// <summary>It asks for a new key (1014) whenever it connects.</summary>
     public bool AsksKey { get; init; }
 
+    /// <summary>The day on which the demo city was first started; null elsewhere. Its past exceeds only where a supervision order follows.</summary>
+    public DateOnly? FirstDay { get; init; }
+
     /// <summary>A plant of the crowd: ten factors of a boiler stack.</summary>
     public static Plant OfCrowd(int number, string prefix) =>
         new(

@@ -15,6 +15,8 @@ internal static class Script
             return 4;
         if (factor.Code != Worst(plant) || place == Toured)
             return 1;
+        if (plant.FirstDay is { } first && DateOnly.FromDateTime(local) is var past && IsTooLateForOrder(past, first))
+            return place is 4 or 9 && local.Hour is 1 or 2 or 3 && HasPastOrders(past) ? (place == 4 ? 2.9 : 3.4) : 1;
         // Two plants are in trouble every day, so that there is always something to see.
         if (place is 4 or 9 && local.Hour is 1 or 2 or 3 or 7 or 8 or 13 or 14 or 19 or 20)
             return place == 4 ? 2.9 : 3.4;
@@ -27,6 +29,12 @@ internal static class Script
         var begin = (int)(Weather.Unit(plant.Mn + "begin", day) * 20);
         return local.Hour >= begin && local.Hour < begin + 4 ? 2.6 + Weather.Unit(plant.Mn + "height", day) : 1;
     }
+
+    /// <summary>Whether the data of a day are too old for a supervision order when they arrive with the history of the first start.</summary>
+    public static bool IsTooLateForOrder(DateOnly day, DateOnly firstDay) => day < firstDay.AddDays(-2);
+
+    /// <summary>The past days on which two plants exceed in the small hours. Their loggers send in time on these mornings.</summary>
+    public static bool HasPastOrders(DateOnly day) => day.DayOfWeek is DayOfWeek.Tuesday or DayOfWeek.Thursday;
 
     private static readonly double[] Climb = [1.45, 1.6, 1.75, 1.9, 2.05, 1];
 

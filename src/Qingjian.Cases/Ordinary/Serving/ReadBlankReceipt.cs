@@ -29,6 +29,10 @@ internal sealed class ReadBlankReceipt(MattersDb db, SubProcedureStore procedure
             .WithSummary("下载空白送达回证（PDF）");
     }
 
+    /// <summary>The DOCX of a paper's blank receipt; null if it needs none.</summary>
+    public async Task<byte[]?> PrintDocx(string id, CancellationToken ct) =>
+        await LoadBlankReceipt(id, ct) is { } sheet ? (await sheets.Print(sheet, ct)).Docx : null;
+
     private async Task<Outcome<Answer>> ReadText(string id, CancellationToken ct) =>
         await db.Set<Paper>().AnyAsync(paper => paper.Id == id, ct)
             ? new Answer(await LoadBlankReceipt(id, ct) is { } sheet ? ReadPaper.PaperSheet.Of((await sheets.Print(sheet, ct)).Content) : null)

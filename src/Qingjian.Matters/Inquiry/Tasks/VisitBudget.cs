@@ -47,8 +47,12 @@ internal sealed class VisitBudget(MattersDb db, ISources sources, InquiryLaw law
     public static IQueryable<FieldTask> CompletedInYear(IQueryable<FieldTask> tasks, int year)
     {
         var (first, last) = (BeijingTime.StartOf(new(year, 1, 1)), BeijingTime.EndOf(new(year, 12, 31)));
-        return tasks.AsNoTracking().Where(task => task.InspectionId != null && task.MergedInto == null && task.FeedbackAt >= first && task.FeedbackAt <= last);
+        return WhereCompleted(tasks).Where(task => task.FeedbackAt >= first && task.FeedbackAt <= last);
     }
+
+    /// <summary>The visits whose officers have reported back.</summary>
+    public static IQueryable<FieldTask> WhereCompleted(IQueryable<FieldTask> tasks) =>
+        tasks.AsNoTracking().Where(task => task.InspectionId != null && task.MergedInto == null && task.FeedbackAt != null);
 
     /// <summary>The tasks for which officers are sent, or were.</summary>
     public static IQueryable<FieldTask> WhereDispatched(IQueryable<FieldTask> tasks) =>

@@ -75,7 +75,7 @@ internal static class ListGaps
     public static void Map(RouteGroupBuilder transmission) => Definition.Map<Filter>(transmission, "/gaps");
 
     /// <summary>Finds the intervals in the kept cells; causes are looked up for the page that is shown.</summary>
-    internal sealed class Gaps(MonitoringDb db, RateRows rates, ISources sources, IDivisions divisions, ExplainGaps explain, Rulebook book)
+    internal sealed class Gaps(MonitoringDb db, RateRows rates, ISources sources, IDivisions divisions, ExplainGaps explain)
     {
         public async Task<Page<GapRow>> Page(ListQuery query, Filter filter, CancellationToken ct)
         {
@@ -130,7 +130,7 @@ internal static class ListGaps
                         BeijingTime.InstantOf(gap.From),
                         BeijingTime.InstantOf(gap.From.AddHours(gap.Hours)),
                         gap.Hours,
-                        [.. gap.Factors.Select(code => book.FactorOn(code, DateOnly.FromDateTime(gap.From))?.Name ?? code)],
+                        [.. gap.Factors.Select(code => Hj212.Pollutants.NameOf(code) ?? code)],
                         gap.TooLate,
                         cause.Code,
                         cause.Text

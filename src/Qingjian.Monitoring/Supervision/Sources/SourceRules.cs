@@ -29,7 +29,9 @@ internal sealed class SourceRules(ILawInForce law) : ISourceRules
 
     // A logger's 铜 is the factor of that name, so another name that HJ 212 gives to a factor of its own is left out.
     public IReadOnlyList<string> ListOtherNames(string code) =>
-        [.. law.Book.FactorOn(code, DateOnly.MaxValue)?.OtherNames.Except(factors.Select(factor => factor.Name)).Select(UserInput.NameKey) ?? []];
+        law.Book.FactorOn(code, DateOnly.MaxValue) is { } found
+            ? [.. found.OtherNames.Append(found.Name).Except(factors.Select(factor => factor.Name)).Select(UserInput.NameKey)]
+            : [];
 
     public KnownFactor? FindFactorOfStandards(string name, Medium medium) =>
         law.Book.FindFactor(name, medium, DateOnly.MaxValue) is { } found ? new(found.Code, found.Name, medium, found.Unit, found.Decimals) : null;

@@ -126,6 +126,9 @@ public enum Permission
 
     /// <summary>To enter and import complaints, and to correct what was typed. Part of <see cref="TriageClues"/>.</summary>
     RegisterComplaints,
+
+    /// <summary>To enter one complaint that one has received, for others to decide on. Part of <see cref="RegisterComplaints"/>.</summary>
+    TakeComplaints,
 }
 
 /// <summary>Which role holds which permission. The separation of handling, review and decision is in this table and, per case, in the actions.</summary>
@@ -206,6 +209,7 @@ public static class Permissions
             .. ReadPermissions,
             Permission.CheckOrders,
             Permission.RegisterClues,
+            Permission.TakeComplaints,
             Permission.HandleTasks,
             Permission.Inspect,
             Permission.InvestigateCases,
@@ -300,7 +304,8 @@ public static class Permissions
                     {
                         Permission.ReadClues => [permission, Permission.ReadOwnReports, Permission.ReadFindings],
                         Permission.ReadSources => [permission, Permission.FindSources],
-                        Permission.TriageClues => [permission, Permission.RegisterComplaints],
+                        Permission.TriageClues => [permission, Permission.RegisterComplaints, Permission.TakeComplaints],
+                        Permission.RegisterComplaints => [permission, Permission.TakeComplaints],
                         Permission.EditSources => [permission, Permission.KeepSources],
                         _ => [permission],
                     }

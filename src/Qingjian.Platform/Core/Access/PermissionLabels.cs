@@ -28,6 +28,7 @@ public static class PermissionLabels
         ("线索和任务", Permission.ReadOwnReports, "查看网格、本人上报的线索和交给本人的任务"),
         ("线索和任务", Permission.ReadClues, "查看线索、任务和检查记录"),
         ("线索和任务", Permission.RegisterClues, "登记线索"),
+        ("线索和任务", Permission.TakeComplaints, "逐件登记本人接到的举报"),
         ("线索和任务", Permission.RegisterComplaints, "登记、导入信访举报"),
         ("线索和任务", Permission.ReportFindings, "以第三方机构的身份上报发现的问题"),
         ("线索和任务", Permission.ReadFindings, "查看第三方机构上报的问题（机构只看本机构的）"),

@@ -193,6 +193,7 @@ internal sealed class PlatformDb(DbContextOptions<PlatformDb> options, CallerCon
         modelBuilder.Entity<Settings.SettingRow>().ToTable("platform_setting");
         modelBuilder.Entity<Files.Exports.KeptExport>();
         modelBuilder.Entity<Menu.Favourites>().Property(row => row.Paths).AsJson();
+        modelBuilder.Entity<Messaging.Inbox.Reminder>();
         modelBuilder.Entity<Messaging.Assistant.ModelCall>().Property(call => call.About).AsJson();
         modelBuilder.Entity<Operations.Health.DrillNote>().ToTable("platform_backup_drill");
         modelBuilder.Entity<MessageChannel>(channel =>

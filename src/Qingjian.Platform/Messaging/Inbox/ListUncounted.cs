@@ -14,18 +14,38 @@ internal static class ListUncounted
 
     /// <param name="Item">Its line of the inbox.</param>
     /// <param name="Next">The step that it waits for; null for a caller who is not told the bureau's steps.</param>
-    internal sealed record Wait(InboxItem Item, RowStep? Next);
+    /// <param name="Reminded">Whether the colleagues whose turn it is were reminded today; null if there is nobody to remind.</param>
+    internal sealed record Wait(InboxItem Item, RowStep? Next, bool? Reminded);
 
     /// <param name="Coming">Each line arrives when its step begins.</param>
     /// <param name="Waiting">The latest lines that wait for others; <paramref name="AllWaiting"/> gives the total of that box.</param>
-    internal sealed record Answer(IReadOnlyList<InboxItem> Coming, IReadOnlyList<Wait> Waiting, int AllWaiting);
+    internal sealed record Answer(
+        IReadOnlyList<InboxItem> Coming,
+        IReadOnlyList<Wait> Waiting,
+        int AllWaiting,
+        IReadOnlyList<RemindColleagues.Received> Reminders
+    );
 
-    public static async Task<Ok<Answer>> Handle(WholeInbox inbox, StoredInbox stored, INextSteps steps, PlatformDb db, CancellationToken ct)
+    public static async Task<Ok<Answer>> Handle(
+        WholeInbox inbox,
+        StoredInbox stored,
+        NextSteps steps,
+        RemindColleagues reminders,
+        PlatformDb db,
+        CancellationToken ct
+    )
     {
         var coming = db.Caller.May(Permission.ReadClues) ? await stored.ListComing(db.Now.AddDays(DaysAhead), ct) : [];
         var box = await inbox.Read(InboxBox.Waiting, kind: null, MaxWaiting, ct);
         List<InboxItem> waiting = [.. box.Items.ExceptBy(coming.Select(item => item.Id), item => item.Id)];
-        var next = await steps.Find(waiting.ConvertAll(item => item.Id), ct);
-        return TypedResults.Ok(new Answer(coming, waiting.ConvertAll(item => new Wait(item, next.GetValueOrDefault(item.Id))), box.Total));
+        var turns = await steps.Load(waiting.ConvertAll(item => item.Id), ct);
+        var (next, colleagues) = (turns.ToSteps(), turns.FindColleagues(db.Caller, db.Now));
+        var reminded = colleagues.Count == 0 ? [] : await reminders.FindRemindedToday(colleagues.Values.Select(each => each.Entry.ObjectId), ct);
+        var waits = waiting.ConvertAll(item => new Wait(
+            item,
+            next.GetValueOrDefault(item.Id),
+            colleagues.TryGetValue(item.Id, out var awaited) ? reminded.Contains(awaited.Entry.ObjectId) : null
+        ));
+        return TypedResults.Ok(new Answer(coming, waits, box.Total, db.Caller.May(Permission.ReadCases) ? await reminders.ListReceived(ct) : []));
     }
 }

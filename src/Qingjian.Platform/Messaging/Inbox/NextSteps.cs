@@ -6,6 +6,9 @@ using Qingjian.Platform.Core.Workflows;
 
 namespace Qingjian.Platform.Messaging.Inbox;
 
+/// <summary>A step that is due now, and the posts of the caller's colleagues who are to take it.</summary>
+internal sealed record AwaitedColleagues(TurnRow Entry, IReadOnlyList<Caller> Posts);
+
 /// <summary>Reads the next steps of a page of rows from the stored inbox entries: one query for the entries, and one for the names if others are
 /// awaited.</summary>
 internal sealed class NextSteps(PlatformDb db, StoredInbox inbox, IEnumerable<EntityStore> stores, IStaffPosts staff) : INextSteps
@@ -14,7 +17,29 @@ internal sealed class NextSteps(PlatformDb db, StoredInbox inbox, IEnumerable<En
 
     public Task<List<string>> ListWaitingIds(Type entity, CancellationToken ct) => inbox.ListOwnIds(stores.First(each => each.EntityType == entity).Type, ct);
 
-    public async Task<Dictionary<string, RowStep>> Find(List<string> ids, CancellationToken ct)
+    public async Task<Dictionary<string, RowStep>> Find(List<string> ids, CancellationToken ct) => (await Load(ids, ct)).ToSteps();
+
+    /// <summary>The next steps of some entities, by id.</summary>
+    /// <param name="Posts">The posts of all who may be awaited.</param>
+    internal sealed record Turns(Dictionary<string, TurnRow> Own, Dictionary<string, TurnRow> Others, IReadOnlyList<Caller> Posts)
+    {
+        public Dictionary<string, RowStep> ToSteps() =>
+            Own.Select(each => (each.Key, ToStep(each.Value, mine: true, [])))
+                .Concat(Others.Select(each => (each.Key, ToStep(each.Value, mine: false, NameAwaited(each.Value, Posts)))))
+                .ToDictionary();
+
+        /// <summary>Leaves out a step whose day has not come, and one that waits for nobody of the bureau but the caller.</summary>
+        public Dictionary<string, AwaitedColleagues> FindColleagues(Caller me, DateTimeOffset now) =>
+            (
+                from each in Others
+                where !(each.Value.ShowsFrom > now)
+                let awaited = ListAwaited(each.Value, Posts).FindAll(post => !me.Is(post.PersonId) && post.May(Permission.ReadCases) && each.Value.IsFor(post))
+                where awaited.Count > 0
+                select (each.Key, new AwaitedColleagues(each.Value, awaited))
+            ).ToDictionary();
+    }
+
+    public async Task<Turns> Load(List<string> ids, CancellationToken ct)
     {
         var (me, now) = (db.Caller, db.Now);
         var entries = (await LoadEntries(ids, ct)).OrderBy(row => row.Ordinal).ThenBy(row => row.ObjectId, StringComparer.Ordinal).ToList();
@@ -29,10 +54,7 @@ internal sealed class NextSteps(PlatformDb db, StoredInbox inbox, IEnumerable<En
             else if (seesOthers && FindAwaited(id) is { } awaited)
                 others[id] = awaited;
         db.RecordTaskReads(own.Values.Concat(others.Values).Select(row => row.RevealedTaskId()).OfType<string>());
-        var posts = await LoadPosts([.. others.Values], ct);
-        return own.Select(each => (each.Key, ToStep(each.Value, mine: true, [])))
-            .Concat(others.Select(each => (each.Key, ToStep(each.Value, mine: false, NameAwaited(each.Value, posts)))))
-            .ToDictionary();
+        return new(own, others, await LoadPosts([.. others.Values], ct));
 
         // A clue and an open complaint wait for the task that investigates them. A step whose day has not come is named only if there is no other.
         TurnRow? FindAwaited(string id)
@@ -75,18 +97,21 @@ internal sealed class NextSteps(PlatformDb db, StoredInbox inbox, IEnumerable<En
     }
 
     // A step that names nobody is expected of those who may take it in the smallest area.
-    private static List<string> NameAwaited(TurnRow row, IReadOnlyList<Caller> posts)
+    private static List<Caller> ListAwaited(TurnRow row, IReadOnlyList<Caller> posts)
     {
         if (row.People.Length > 0)
-            return [.. NameList.Split(row.People).Select(id => posts.FirstOrDefault(post => post.Is(id))?.Name).OfType<string>()];
+            return [.. NameList.Split(row.People).SelectMany(id => posts.Where(post => post.Is(id)))];
         var nearest = posts
             .Where(post => IsInArea(row, post) && row.IsFor(post) && !StoredInbox.FallsToAnotherPost(row, post))
             .GroupBy(post => post.Division.Length)
             .MaxBy(sameLevel => sameLevel.Key);
-        if (nearest is not null)
-            return [.. nearest.DistinctBy(post => post.PersonId).Select(post => post.Name)];
-        return row is { EnterpriseId: not null, Duty: { } duty } && Permissions.Of(Role.Enterprise).Contains(duty) ? ["企业"] : [];
+        return nearest is null ? [] : [.. nearest];
     }
+
+    private static List<string> NameAwaited(TurnRow row, IReadOnlyList<Caller> posts) =>
+        ListAwaited(row, posts) is [_, ..] awaited ? [.. awaited.DistinctBy(post => post.PersonId).Select(post => post.Name)]
+        : row is { People.Length: 0, EnterpriseId: not null, Duty: { } duty } && Permissions.Of(Role.Enterprise).Contains(duty) ? ["企业"]
+        : [];
 
     private static RowStep ToStep(TurnRow row, bool mine, List<string> awaited) => new(row.Step, row.ObjectType, row.Path, row.DueAt, mine, awaited);
 }

@@ -67,7 +67,7 @@ internal sealed class AnnounceWork(PlatformDb db, IPostReaders readers, IService
             throw new AggregateException(faults);
     }
 
-    private static MessageKind DefineKind(string code, string name, string sentence) =>
+    public static MessageKind DefineKind(string code, string name, string sentence) =>
         new(code, name) { Template = $"【清鉴】{sentence}（{{时间}}）。请登录平台查看办理。", ExampleNumber = "3件" };
 
     // The messages and the note of what they announced are committed together, so a crash neither repeats nor loses one.

@@ -20,7 +20,7 @@ internal static class MessagesModule
         services.AddScoped(scope => new PublicMail(scope.GetRequiredService<PlatformDb>(), scope.GetRequiredService<MessageSender>()));
         services.AddHandler<OutsideNotice, PlaceMessages>();
         services.AddRecurring<AnnounceWork>(AnnounceWork.Every);
-        foreach (var kind in AnnounceWork.Kinds)
+        foreach (var kind in AnnounceWork.Kinds.Append(RemindColleagues.Kind))
             services.AddSingleton(kind);
         if (Background.IsEnabled)
             services.AddHostedService(all => all.GetRequiredService<SendMessages>());

@@ -46,6 +46,24 @@ public abstract class ScanStackTests(HostFixture host)
     }
 
     [Fact]
+    public async Task An_officer_prints_his_papers_to_serve_together_with_their_receipts()
+    {
+        var story = await CaseStory.Begin(host);
+        await story.ToInvestigation();
+        await story.Act(story.Officer, "order-rectification", new { content = "停止超标排放", due = "2026-10-20" });
+        var order = await story.Paper("DOC15");
+        using var colleague = await host.As(Role.EnforcementOfficer, CaseStory.County);
+        (await colleague.GetAsync("/api/papers-to-serve/pdf").Code()).ShouldBe("papers-to-print");
+        (await CountPages("/api/papers-to-serve/pdf")).ShouldBe(
+            await CountPages($"/api/papers/{order}/pdf") + await CountPages($"/api/papers/{order}/receipt/pdf")
+        );
+        await story.Serve(story.Officer, order, new(2026, 9, 16));
+        (await story.Officer.GetAsync("/api/papers-to-serve/pdf").Code()).ShouldBe("papers-to-print");
+
+        async Task<int> CountPages(string path) => BoundFile.CountPages(await story.Officer.GetByteArrayAsync(path))!.Value;
+    }
+
+    [Fact]
     public async Task The_pages_of_an_interview_become_one_piece_of_evidence_unless_they_are_of_an_earlier_print()
     {
         var story = await CaseStory.Begin(host);

@@ -209,6 +209,17 @@ public sealed partial class WeighingTests(SqliteHost host) : IClassFixture<Sqlit
         };
         await story.Act(story.Officer, "basis", basis);
         await story.Act(story.Officer, "assess", await story.ByTable("EX-GENERAL-1", 440000));
+        // A trial without the case comes to the same fine.
+        var grades = (await story.Assessment())!["choices"]!.AsArray().ToDictionary(each => each!["factorId"].Word(), each => each!["optionId"].Word());
+        var trial = new
+        {
+            code = "V039",
+            tier = basis.key,
+            basis.counted,
+            tableId = "EX-GENERAL-1",
+            choices = grades,
+        };
+        (await MattersScene.Post(story.Officer, "/api/discretion-tables/try", trial)).GetProperty("final").GetDecimal().ShouldBe(440000);
         await story.Act(story.Officer, "forgo-penalty", new { step = "没收违法所得", reason = "没有违法所得" });
         await story.Act(story.Officer, "submit-report", ReportOf());
         await story.ReviewAndNotify();

@@ -10,11 +10,13 @@ namespace Qingjian.Tests.Matters.Complaints;
 [Trait("run", "full")]
 public sealed class ClerkTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
-    [Fact]
-    public async Task A_clerk_registers_a_complaint_and_neither_decides_on_it_nor_learns_who_complained()
+    [Theory]
+    [InlineData(Role.OfficeClerk, "工业园北门")]
+    [InlineData(Role.EnforcementOfficer, "河西村砖厂")]
+    public async Task A_clerk_or_an_officer_registers_a_complaint_and_neither_decides_on_it_nor_reads_who_complained(Role role, string place)
     {
         var scene = await MattersScene.Set(host);
-        using var clerk = await host.As(Role.OfficeClerk, "611002");
+        using var clerk = await host.As(role, "611002");
         using var lead = await scene.Lead();
         await clerk.PostAsJsonAsync("/api/complaints/read-order", new { text = "工单编号：DH1 内容：粉尘很大" }).Done();
         (await clerk.PostAsJsonAsync("/api/complaints", Order("611021"))).IsSuccessStatusCode.ShouldBeFalse("another county");
@@ -29,14 +31,14 @@ public sealed class ClerkTests(SqliteHost host) : IClassFixture<SqliteHost>
         foreach (var act in new[] { "accept", "accept-dispatch", "decline", "forward", "reply", "informant" })
             (await clerk.PostAsJsonAsync($"{complaint}/{act}", new { })).StatusCode.ShouldBe(HttpStatusCode.Forbidden, act);
 
-        static object Order(string division) =>
+        object Order(string division) =>
             new
             {
                 channel = "cityLine",
                 kind = "dust",
                 division,
-                place = "工业园北门",
-                text = "粉尘很大",
+                place,
+                text = $"{place}粉尘很大",
                 name = "何某",
                 phone = "13900001234",
             };
@@ -47,7 +49,13 @@ public sealed class ClerkTests(SqliteHost host) : IClassFixture<SqliteHost>
         Permissions
             .Of(Role.OfficeClerk)
             .Except(Permissions.Of(Role.SuperiorReader))
-            .ShouldBe([Permission.RegisterComplaints, Permission.RegisterClues, Permission.KeepSources, Permission.FillForms], ignoreOrder: true);
+            .ShouldBe(
+                [Permission.RegisterComplaints, Permission.TakeComplaints, Permission.RegisterClues, Permission.KeepSources, Permission.FillForms],
+                ignoreOrder: true
+            );
+
+    [Fact]
+    public void An_officer_imports_no_complaints() => Permissions.Of(Role.EnforcementOfficer).ShouldNotContain(Permission.RegisterComplaints);
 
     [Theory]
     [InlineData("内勤")]

@@ -32,6 +32,22 @@ public sealed class HandbookTests(SqliteHost host) : IClassFixture<SqliteHost>
     }
 
     [Fact]
+    public void The_table_of_an_amendment_is_headed_with_its_own_day_and_a_policy_is_marked()
+    {
+        var (book, day) = (host.Services.GetRequiredService<Qingjian.Judgement.Rulebook>(), new DateOnly(2027, 1, 1));
+        var standards = book.StandardsOn(day).Select(standard => Statute.FromStandard(standard, book, day)).ToList();
+        var headings = standards.SelectMany(each => each.Articles).DistinctBy(table => table.Label).ToDictionary(table => table.Label, table => table.Heading);
+        headings["砖瓦-人工干燥及焙烧"].ShouldBe("现有企业自2016年7月1日起执行");
+        headings["砖瓦-人工干燥及焙烧(2020年修改单)"].ShouldBe("修改单自2021年1月8日起执行");
+        headings["水泥-烘干设备(独立热源，2025年修改单)"].ShouldBe("修改单自2026年4月1日起执行");
+        headings["烧结机/球团竖炉(2020年修改单)"].ShouldBe("修改单于2020年12月8日批准发布，发布一个月后实施");
+        headings["电镀(现有)"].ShouldBeEmpty();
+        headings.Where(each => each.Key.Contains("修改单")).ShouldAllBe(each => each.Value.StartsWith("修改单"));
+        standards.Where(each => each.IsPolicy).SelectMany(each => each.Articles).Select(table => table.Label).ShouldContain("水泥窑及窑尾(超低排放)");
+        standards.Single(each => each.Id == "GB 4915-2013").IsPolicy.ShouldBeFalse();
+    }
+
+    [Fact]
     public async Task A_phone_gets_the_handbook_again_only_when_it_has_changed()
     {
         using var officer = await host.As(Role.EnforcementOfficer, "611002");

@@ -65,6 +65,8 @@ public sealed class WorkbenchOnSqlite(SqliteHost host) : IClassFixture<SqliteHos
         var scene = await MattersScene.Set(host);
         using var lead = await scene.Lead();
         using var wang = await scene.Officer(scene.Wang, "王");
+        // Only somebody with an account is awaited.
+        using var li = await scene.Officer(scene.Li, "李");
         var task = await scene.TaskFor(lead, (await scene.ClueFromExceedance(lead)).Id());
         await scene.Accepted(lead, wang, task);
         async Task<JsonElement> Row(HttpClient who, string path) =>
@@ -74,10 +76,11 @@ public sealed class WorkbenchOnSqlite(SqliteHost host) : IClassFixture<SqliteHos
         (await Row(lead, "/api/workbench/team")).Text("step").ShouldBe("到达现场");
         (await lead.Read("/api/workbench/team?step=送达")).Each("items", "id").ShouldBeEmpty();
         (await Row(wang, "/api/workbench/box")).Text("group").ShouldBe("visit");
-        (await wang.Read("/api/workbench/box?kind=案件")).Each("items", "id").ShouldNotContain(task);
+        (await wang.Read("/api/workbench/box?kind=案件")).Each("items", "id").ShouldBeEmpty();
         var waiting = (await lead.Read("/api/workbench/uncounted")).GetProperty("waiting").EnumerateArray();
         var next = waiting.Single(each => each.GetProperty("item").Id() == task).GetProperty("next");
-        (next.Text("step"), next.GetProperty("awaited").GetArrayLength()).ShouldBe(("到达现场", 1));
+        next.Text("step").ShouldBe("到达现场");
+        Texts(next, "awaited").ShouldBe(["王", "李"]);
         (await wang.Read("/api/inbox/kinds"))
             .EnumerateArray()
             .Sum(kind => kind.GetProperty("count").GetInt32())

@@ -5,6 +5,7 @@ using Qingjian.Cases;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Platform.Core.Access;
 using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Messaging.Inbox;
 using Qingjian.Platform.Messaging.Messages;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Fixtures;
@@ -47,6 +48,23 @@ public abstract class AnnouncedWorkTests(HostFixture host) : MessageScenes(host)
         sent.ShouldAllBe(text => !text.StartsWith("13800000002") && !text.StartsWith("13800000003"), "one is not in the crew, and one dispatched them");
         await Host.Restart();
         (await Announce()).ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task A_reminder_is_one_message_with_the_count_for_each_colleague()
+    {
+        var channel = await OpenChannel(day: 10);
+        var scene = await MattersScene.Set(Host);
+        using var lead = await scene.Lead();
+        using var wang = await scene.Officer(scene.Wang, "王明");
+        using var colleague = await Host.As(Role.EnforcementOfficer);
+        await SubscribeNumber(channel, wang, "13800000000", RemindColleagues.Kind.Code);
+        await SubscribeNumber(channel, colleague, "13800000001", RemindColleagues.Kind.Code);
+        foreach (var _ in new[] { 1, 2 })
+            await Dispatch(scene, lead);
+        var ids = (await lead.Read("/api/workbench/box?box=waiting")).Each("items", "id");
+        await lead.PostAsJsonAsync("/api/workbench/remind", new { ids }).Done();
+        (await Announce()).ShouldBe(["13800000000【清鉴】同事提醒您办理2件事项（9月10日10:00）。请登录平台查看办理。"]);
     }
 
     [Fact]

@@ -1,3 +1,6 @@
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Matters;
 using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
@@ -27,6 +30,51 @@ public abstract class OneFileTests(HostFixture host)
         {
             (row.Text(fact), spot.Text(fact)).ShouldBe((file.Text(fact), file.Text(fact)));
             sheet.ShouldContain(file.Text(fact));
+        }
+    }
+
+    [Fact]
+    public async Task The_list_tells_the_bureau_the_last_visit_the_open_problems_and_the_end_of_the_permit()
+    {
+        host.Clock.SetBeijing(2026, 10, 13, 10);
+        var scene = await MattersScene.Set(host);
+        using var engineer = await host.Engineer();
+        using var lead = await scene.Lead();
+        using var firm = await host.As(Role.Enterprise, "611002", scene.EnterpriseId);
+        (await Standing(lead)).ShouldBe(("", "0", ""));
+
+        var answers = new
+        {
+            number = "91611000MA6TGX0P1L001P",
+            level = "重点管理",
+            valid_to = "2028-06-30",
+        };
+        await engineer.PostAsJsonAsync($"/api/sources/{scene.EnterpriseId}/entries", new { kind = "permit", answers }).Done();
+        await MattersScene.Post(
+            lead,
+            "/api/problems",
+            new
+            {
+                source = "superior",
+                matter = "料场未封闭",
+                enterpriseId = scene.EnterpriseId,
+            }
+        );
+        var task = await scene.TaskFor(lead, (await scene.ClueFromExceedance(lead)).Id());
+        (await Standing(lead)).ShouldBe(("", "1", "2028-06-30"), "a visit that is only planned is none");
+        await host.InScope(services =>
+            services
+                .GetRequiredService<MattersDb>()
+                .Tasks.Where(each => each.Id == task)
+                .ExecuteUpdateAsync(set => set.SetProperty(each => each.InspectionId, "record").SetProperty(each => each.FeedbackAt, host.Clock.GetUtcNow()))
+        );
+        (await Standing(lead)).ShouldBe(("2026-10-13", "1", "2028-06-30"));
+        (await Standing(firm)).ShouldBe(("", "", "2028-06-30"));
+
+        async Task<(string, string, string)> Standing(HttpClient who)
+        {
+            var row = (await who.Read("/api/sources?size=200")).GetProperty("items").EnumerateArray().Single(each => each.Id() == scene.EnterpriseId);
+            return ($"{row.GetProperty("lastVisitOn")}", $"{row.GetProperty("openProblems")}", $"{row.GetProperty("permitUntil")}");
         }
     }
 

@@ -56,7 +56,8 @@ describe('the law on the phone', () => {
     expect(searchOf([...texts, standard], () => true)('污水厂氨氮标准是多少').hits[0]!.article).toBe(table)
   })
 
-  type Limits = { id: string, title: string, supplements?: string, categories?: { category: string, limits?: { pollutant: string, limit?: string }[] }[] }
+  type Category = { category: string, limits?: { pollutant: string, limit?: string }[] }
+  type Limits = { id: string, title: string, authority?: string, supplements?: string, categories?: Category[] }
   const limits = read<Limits>('limits')
   const pollutants: Record<string, string> = { a21026: '二氧化硫', a21002: '氮氧化物' }
   /** A shipped standard with its tables, much as the handbook holds it. */
@@ -90,6 +91,16 @@ describe('the law on the phone', () => {
     const ask = searchOf([...texts, shipped('GB 13271-2014')], () => true)
     expect(ask('燃气锅炉氮氧化物限值是多少').hits.slice(0, 3).map(hit => hit.article.label)).toEqual(['锅炉-在用燃气', '锅炉-新建燃气', '锅炉-燃气(特别)'])
     expect(ask('新建燃煤锅炉二氧化硫限值').hits[0]!.article.label).toBe('锅炉-新建燃煤')
+  })
+
+  it('puts the binding standard before a policy for the same plant, unless the policy is asked for', () => {
+    const policies = limits.filter(file => file.authority === 'policy').map(file => ({ ...shipped(file.id), isPolicy: true }))
+    const ask = searchOf([...texts, ...policies, ...['GB 4915-2013', 'GB 13223-2011', 'GB 28662-2012'].map(id => shipped(id))], () => true)
+    const first = (query: string) => ask(query).hits.find(hit => hit.article.number === null)!.article.label
+    for (const query of ['水泥窑氮氧化物', '水泥窑氮氧化物限值是多少']) expect(first(query), query).toBe('水泥窑及窑尾余热利用系统')
+    expect(first('燃煤电厂二氧化硫限值')).toMatch(/^火电(?!.*超低)/)
+    expect(first('水泥窑超低排放氮氧化物')).toBe('水泥窑及窑尾(超低排放)')
+    expect(first('焦炉烟囱氮氧化物')).toBe('钢铁-焦炉烟囱(超低排放)')
   })
 
   it('puts the code before a regulation that punishes the same act', () => {

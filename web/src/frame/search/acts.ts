@@ -19,7 +19,7 @@ const onFile = (word: string, path: string, permission: string, also: string, ch
 
 export const acts: readonly Act[] = [
   byButton('新建任务', '/tasks', 'dispatchTasks', '检查 现场检查 派单 派任务 派发 派人'),
-  byButton('登记举报', '/complaints', 'registerComplaints', '投诉 信访 来电 来信 来访 工单'),
+  byButton('登记举报', '/complaints', 'takeComplaints', '投诉 信访 来电 来信 来访 工单'),
   byPage('导入举报工单', '/complaints/import', '投诉 热线 导入工单 导入投诉 导入12345 导入12369'),
   byPage('登记线索', '/clues/new', '违法线索 上报问题 发现问题'),
   byPage('导入上级交办', '/clues/import', '导入线索'),
@@ -27,7 +27,7 @@ export const acts: readonly Act[] = [
   onFile('当场处罚', '/clues?state=confirmed', 'investigateCases', '简易程序 现场处罚', '请打开已查实的线索，再点击“当场处罚”'),
   onFile('登记采样', '/cases?state=investigating', 'investigateCases', '取样 样品 采样记录', '请打开案件，再点击“登记采样情况”；现场采样在手机端的检查笔录中登记'),
   onFile('制作询问笔录', '/cases?state=investigating', 'investigateCases', '询问笔录 调查询问笔录', '请打开案件，再点击“制作询问笔录”'),
-  onFile('试算罚款', '/cases?state=investigating', 'investigateCases', '算罚款 计算罚款', '请打开案件，认定违法事实后点击“裁量”'),
+  onFile('试算罚款', '/discretion', 'readCases', '算罚款 计算罚款 罚多少', '请查找违法行为，再点击“试算”'),
   onFile('登记监测结果', '/samples', 'handleTasks', '监测报告 检测报告 检测结果 化验结果 样品', '请选择样品，再点击“登记结果”'),
   onFile('登记缴款', '/fines?state=owing', 'executeDecisions', '缴费 交罚款 缴罚款 缴纳罚款 收款', '请打开待缴的案件，再点击“登记缴款”'),
   byPage('导入缴款', '/fines/import', '对账 银行流水'),

@@ -50,20 +50,8 @@ public sealed class BoundFile(PdfConverter converter, FileStore files)
         ArgumentNullException.ThrowIfNull(onProgress);
         if (sheets.SelectMany(ListScans).Sum(scan => scan.Size) > MaxBytes)
             return Refusal.Of("file-too-large", $"案卷中的扫描件和照片合计超过 {MaxBytes >> 20} MB，不能合成一份 PDF。请下载案卷 ZIP。");
-        var papers = Enumerable.Range(0, sheets.Count).Where(at => sheets[at] is { Docx: not null, StampedPdf: null, SignedScans: [] }).ToList();
-        if (!(await converter.Convert([.. papers.Select(at => sheets[at].Docx!)], onProgress, ct)).Try(out var converted, out var why))
+        if (!(await LoadParts(sheets, onProgress, ct)).Try(out var parts, out var why))
             return why;
-        var parts = new List<BoundPart>[sheets.Count];
-        foreach (var (at, pdf) in papers.Zip(converted))
-            parts[at] = ToParts(pdf);
-        var ready = papers.Count;
-        foreach (var at in Enumerable.Range(0, sheets.Count).Except(papers))
-        {
-            parts[at] = ToParts(sheets[at].StampedPdf, isStamped: true);
-            foreach (var scan in ListScans(sheets[at]))
-                parts[at].AddRange(ToParts(await ReadAsPdf(scan, ct)));
-            await onProgress(++ready);
-        }
 
         var pages = 0;
         var firstPages = new List<int?>();
@@ -73,6 +61,17 @@ public sealed class BoundFile(PdfConverter converter, FileStore files)
             pages += ofSheet.Sum(part => part.Pdf.PageCount);
         }
         return (await converter.Convert([catalogue(firstPages)], ct)).Try(out var cataloguePdf, out why) ? Join(Open(cataloguePdf[0])!, parts, sheets) : why;
+    }
+
+    /// <summary>Puts papers one behind the other for the printer, without a catalogue or running numbers.</summary>
+    public async Task<Outcome<byte[]>> JoinPapers(IReadOnlyList<BoundSheet> sheets, CancellationToken ct)
+    {
+        ArgumentNullException.ThrowIfNull(sheets);
+        if (!(await LoadParts(sheets, _ => Task.CompletedTask, ct)).Try(out var parts, out var why))
+            return why;
+        return Array.FindIndex(parts, ofSheet => ofSheet.Count == 0) is >= 0 and var at
+            ? Refusal.Of("paper-unreadable", $"《{sheets[at].Title}》无法合并，请打开该文书单独打印。")
+            : Join(catalogue: null, parts, sheets);
     }
 
     /// <summary>The number of pages of a PDF; null for one that is locked or broken.</summary>
@@ -113,16 +112,36 @@ public sealed class BoundFile(PdfConverter converter, FileStore files)
         return stream.ToArray();
     }
 
+    private async Task<Outcome<List<BoundPart>[]>> LoadParts(IReadOnlyList<BoundSheet> sheets, Func<int, Task> onProgress, CancellationToken ct)
+    {
+        var papers = Enumerable.Range(0, sheets.Count).Where(at => sheets[at] is { Docx: not null, StampedPdf: null, SignedScans: [] }).ToList();
+        if (!(await converter.Convert([.. papers.Select(at => sheets[at].Docx!)], onProgress, ct)).Try(out var converted, out var why))
+            return why;
+        var parts = new List<BoundPart>[sheets.Count];
+        foreach (var (at, pdf) in papers.Zip(converted))
+            parts[at] = ToParts(pdf);
+        var ready = papers.Count;
+        foreach (var at in Enumerable.Range(0, sheets.Count).Except(papers))
+        {
+            parts[at] = ToParts(sheets[at].StampedPdf, isStamped: true);
+            foreach (var scan in ListScans(sheets[at]))
+                parts[at].AddRange(ToParts(await ReadAsPdf(scan, ct)));
+            await onProgress(++ready);
+        }
+        return parts;
+    }
+
     private static IEnumerable<StoredFile> ListScans(BoundSheet sheet) => (sheet is { Docx: null, File: { } file } ? [file] : sheet.SignedScans).Where(IsScan);
 
     private sealed record BoundPart(PdfDocument Pdf, bool IsStamped);
 
     private static List<BoundPart> ToParts(byte[]? pdf, bool isStamped = false) => pdf is not null && Open(pdf) is { } opened ? [new(opened, isStamped)] : [];
 
-    private static byte[] Join(PdfDocument catalogue, List<BoundPart>[] parts, IReadOnlyList<BoundSheet> sheets)
+    private static byte[] Join(PdfDocument? catalogue, List<BoundPart>[] parts, IReadOnlyList<BoundSheet> sheets)
     {
         using var bound = new PdfDocument();
-        foreach (var (ofSheet, title) in parts.Zip(sheets.Select(sheet => sheet.Title)).Prepend(([new(catalogue, IsStamped: false)], "卷内目录")))
+        var titled = parts.Zip(sheets.Select(sheet => sheet.Title));
+        foreach (var (ofSheet, title) in catalogue is null ? titled : titled.Prepend(([new(catalogue, IsStamped: false)], "卷内目录")))
         {
             var first = bound.PageCount;
             foreach (var part in ofSheet)
@@ -135,7 +154,8 @@ public sealed class BoundFile(PdfConverter converter, FileStore files)
             if (ofSheet.Count > 0)
                 bound.Outlines.Add(title, bound.Pages[first]);
         }
-        PageNumbers.Stamp(bound, catalogue.PageCount);
+        if (catalogue is not null)
+            PageNumbers.Stamp(bound, catalogue.PageCount);
         using var stream = new MemoryStream();
         bound.Save(stream, closeStream: false);
         return stream.ToArray();

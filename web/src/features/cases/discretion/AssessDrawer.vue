@@ -24,7 +24,7 @@ import KnownLine from './KnownLine.vue'
 import PutRightOffer from './PutRightOffer.vue'
 import SpreadChart from './SpreadChart.vue'
 import SwayChart from './SwayChart.vue'
-import { firstTable, notApplicable, worthOf } from './tables'
+import { adjustments, firstTable, gradesOf } from './tables'
 
 /** 裁量: the case file proposes the grades, the table suggests an amount, and the user confirms the amount and gives the reason. */
 const props = defineProps<{ file: CaseFileView, violation?: number }>()
@@ -37,7 +37,6 @@ interface Model {
   tableId: string, followed: boolean, chosen: Record<string, string | undefined>, evidence: Record<string, string[] | undefined>
   adjustment: Schemas['AdjustmentKind'], percent?: number, confirmed?: number, reason: string, deviation: string, outlierReason: string
 }
-const adjustments: Record<Model['adjustment'], string> = { none: '不作调整', heavier: '从重', lighter: '从轻', mitigated: '减轻' }
 const model = ref<Model>({ tableId: '', followed: false, chosen: {}, evidence: {}, adjustment: 'none', reason: '', deviation: '', outlierReason: '' })
 const suggestion = shallowRef<Schemas['SuggestFineSuggestion']>()
 const refusalText = ref('')
@@ -165,11 +164,8 @@ async function save() {
             <template v-if="table">
               <FormField v-for="factor in table.factors" :key="factor.id" v-slot="{ id: field }" :field="factor.id" :label="factor.name">
                 <span class="factor">
-                  <el-select :id="field" v-model="model.chosen[factor.id]" :clearable="!proposalOf(factor.id)" placeholder="未查明，按最轻档计">
-                    <el-option v-for="option in factor.options" :key="option.id" :value="option.id"
-                      :label="`${worthOf(option)}：${option.text}`" />
-                    <el-option v-if="factor.mayNotApply" :value="notApplicable" label="不涉及（已查明本案无该情节，不计入）" />
-                  </el-select>
+                  <el-select :id="field" v-model="model.chosen[factor.id]" :clearable="!proposalOf(factor.id)" placeholder="未查明，按最轻档计"
+                    :options="gradesOf(factor)" />
                   <EvidencePicker v-if="model.chosen[factor.id]" v-model="model.evidence[factor.id]" :file="file" :label="`证明${factor.name}的证据`" />
                 </span>
                 <p v-if="proposalOf(factor.id)" class="known">

@@ -1,13 +1,15 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { get } from '@/api/client'
+import FormDrawer from '@/ui/FormDrawer.vue'
 import LoadState from '@/ui/LoadState.vue'
 import TableColumn from '@/ui/TableColumn.vue'
 import { useFollowingLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
+import FineTrial from './FineTrial.vue'
 
 /** The article and the range of the fine for an offence, by the law in force today. */
-const q = ref('')
+const [q, tried] = [ref(''), ref<{ id: string, name: string }>()]
 const causes = useFollowingLoad(() => get('/api/causes', { q: q.value, state: 'holds', size: 5 }))
 </script>
 
@@ -22,14 +24,17 @@ const causes = useFollowingLoad(() => get('/api/causes', { q: q.value, state: 'h
       <el-table :data="data.items" size="small" empty-text="现行的案由中未找到，请更换关键词。">
         <TableColumn v-slot="{ row }" :of="data.items" label="违法行为"><RouterLink :to="`/causes/${row.id}`">{{ plainText(row.name) }}</RouterLink></TableColumn>
         <TableColumn v-slot="{ row }" :of="data.items" label="处罚依据">{{ plainText(row.penalties) }}</TableColumn>
-        <TableColumn v-slot="{ row }" :of="data.items" label="罚款">
+        <TableColumn v-slot="{ row }" :of="data.items" label="法定罚款幅度">
           {{ row.fines }} <RouterLink v-if="row.fines.includes('；')" :to="`/causes/${row.id}`">各档的适用情形</RouterLink>
+        </TableColumn>
+        <TableColumn v-slot="{ row }" :of="data.items" label="按裁量表" width="90">
+          <button type="button" class="as-link" :aria-label="`试算：${row.name}`" @click="tried = row">试算</button>
         </TableColumn>
       </el-table>
     </LoadState>
-    <p class="hint gap-above">
-      以上为法定幅度。试算罚款须依据案件情节：请打开<RouterLink to="/cases?state=investigating">调查中的案件</RouterLink>，认定违法事实后点击“裁量”，选择情节即显示建议金额。
-    </p>
+    <FormDrawer :model-value="!!tried" :title="`试算罚款：${plainText(tried?.name ?? '')}`" :width="1100" @update:model-value="tried = undefined">
+      <FineTrial v-if="tried" :code="tried.id" />
+    </FormDrawer>
   </section>
 </template>
 

@@ -14,6 +14,14 @@ export const worthOf = (option: Pick<Schemas['DiscretionOption'], 'percent' | 'g
 /** What is sent in place of a grade for a factor that does not apply; the server has it as `DiscretionFactor.NotApplicable`. */
 export const notApplicable = 'n/a'
 
+/** The choices of a factor, for a select. */
+export const gradesOf = (factor: Schemas['DiscretionFactor']) => [
+  ...factor.options.map(option => ({ value: option.id, label: `${worthOf(option)}：${option.text}` })),
+  ...factor.mayNotApply ? [{ value: notApplicable, label: '不涉及（已查明本案无该情节，不计入）' }] : [],
+]
+
+export const adjustments: Record<Schemas['AdjustmentKind'], string> = { none: '不作调整', heavier: '从重', lighter: '从轻', mitigated: '减轻' }
+
 const ways: [Schemas['RoundingWay'], string][] = [['down', '向下取整'], ['nearest', '四舍五入'], ['up', '向上取整']]
 
 /** The rules by which a table may round its fine, by their words. */

@@ -41,7 +41,7 @@ const isPinOpen = ref(false)
 
 <template>
   <header class="head">
-    <h1>自助分析</h1>
+    <h1>自助分析</h1><slot />
     <ShapePicker v-model="question.shape" class="no-print" />
     <span class="end" />
     <ShareButton :to="{ path: route.path, query: addressOf(fullQuery) }" />

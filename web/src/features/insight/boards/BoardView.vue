@@ -53,7 +53,7 @@ async function remove(board: Board) {
       <ArrangeBoard v-if="isArranging" :board="data" @done="isArranging = false" @remove="remove(data)" />
       <template v-else>
         <header class="head">
-          <h1>{{ plainText(data.title) }}</h1>
+          <h1>{{ plainText(data.title) }}</h1><slot />
           <PeriodPicker v-if="hasQuestions" v-model="days" />
           <span class="hint end">{{ divisions.chosenName }} · {{ data.mine ? '我的看板' : data.ownerName ? `${plainText(data.ownerName)}的看板` : '内置模板' }}</span>
           <el-button v-if="!isHome" text @click="perform(() => boards.chooseHome(id === 'overview' ? '' : id), '今日总览改为该看板')">设为我的总览</el-button>

@@ -40,8 +40,8 @@ const yearLink = (query: Record<string, string> = {}) => ({ path: '/complaints',
     :empty="{ title: '暂无举报', detail: '在此办理群众通过公开网站提交以及12369、12345转办的投诉。' }">
     <template #actions>
       <el-button v-if="session.may('registerComplaints')" @click="$router.push('/complaints/import')">导入工单</el-button>
-      <el-button v-if="session.may('registerComplaints')" type="primary" @click="isRegisterOpen = true">登记举报</el-button>
-      <span v-else class="hint">如需登记举报，请交内勤、监管科室人员或执法负责人办理</span>
+      <el-button v-if="session.may('takeComplaints')" type="primary" @click="isRegisterOpen = true">登记举报</el-button>
+      <span v-else class="hint">如需登记举报，请交内勤或执法人员办理</span>
       <RegisterComplaint v-model:open="isRegisterOpen" />
     </template>
     <template #filters="{ filter }">

@@ -1,14 +1,15 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, onDeactivated, ref } from 'vue'
-import { get } from '@/api/client'
+import { download, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useMenuChoices } from '@/frame/menuChoices'
 import { useSession } from '@/frame/session'
+import { useBusy } from '@/ui/feedback'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { useNow } from '@/ui/useNow'
 import { monthDays, today } from '@/ui/format'
-import { expiryLines, paperLines, rosterLines, routeLines, waitingLines } from './cards'
+import { expiryLines, paperLines, reminderLines, rosterLines, routeLines, waitingLines } from './cards'
 import SideCard from './SideCard.vue'
 
 /** The cards beside the to-dos of the bureau's own staff. */
@@ -27,8 +28,12 @@ if (serves) useLive('inbox', () => void papers.reload(), 15_000)
 if (dispatches) useLive('tasks', () => void week.reload(), 5_000)
 const dueTrips = computed(() => props.trips?.items.filter(trip => trip.on <= today()) ?? [])
 onDeactivated(() => { showsRoute.value = false })
+const { busy: isPrinting, run } = useBusy()
+const print = () => run(() => download('/api/papers-to-serve/pdf'), '已下载文书及空白送达回证，请单面打印')
 const outing = computed(() => [
-  ...routeLines(dueTrips.value, () => { showsRoute.value = true }), ...paperLines(papers.data.value?.papers), ...rosterLines(week.data.value, today()),
+  ...routeLines(dueTrips.value, () => { showsRoute.value = true }),
+  ...paperLines(papers.data.value?.papers, { word: isPrinting.value ? '正在合并…' : '一并打印', disabled: isPrinting.value, run: print }),
+  ...rosterLines(week.data.value, today()),
 ])
 
 // Each figure is the count of a dataset, so that it has the same definition as in the statistics.
@@ -40,6 +45,7 @@ const month = useLoad(() => Promise.all(Object.entries(datasets).map(async ([key
 </script>
 
 <template>
+  <SideCard title="同事提醒" :lines="reminderLines(uncounted?.reminders)" />
   <SideCard title="外出准备" :lines="outing" />
   <MorningPanel v-if="hasMonitoring && session.may('reviewData')" />
   <CrossPanel v-else-if="!hasMonitoring && dispatches" />

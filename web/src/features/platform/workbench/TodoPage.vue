@@ -85,7 +85,7 @@ function moveFocus(event: Event, among: string, offset: number) {
           </button>
         </div>
         <button v-if="finds || items.length > 1 || signing.rows.length > 1" type="button" class="as-link" @click="show(box.key, finds ? undefined : '')">
-          {{ finds ? '退出查找' : '查找和批量办理' }}
+          {{ finds ? '退出查找' : box.key === 'waiting' ? '查找和批量提醒' : '查找和批量办理' }}
         </button>
       </div>
       <OtherPosts v-if="session.switchesPosts" />

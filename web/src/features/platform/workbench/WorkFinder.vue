@@ -2,9 +2,11 @@
 import { computed, ref } from 'vue'
 import { get } from '@/api/client'
 import type { Box } from '@/features/platform/inbox/boxes'
+import { useSession } from '@/frame/session'
 import BulkBar from '@/ui/bulk/BulkBar.vue'
 import { useBulkAction } from '@/ui/bulk/useBulkAction'
 import { useLoad } from '@/ui/useLoad'
+import { remind } from './remind'
 import { allStepsOf, pickedOf, single, type Item } from './rows'
 import WorkRow from './WorkRow.vue'
 
@@ -17,8 +19,11 @@ const kinds = useLoad(async () => (props.box.key === 'team' ? [] : get('/api/inb
 const bulk = useBulkAction({ done: () => emit('done') })
 const textOf = (item: Item) => allStepsOf([item]).map(one => [one.kind, one.title, one.matter, one.step, one.from, one.tag].join(' ')).join(' ')
 const found = computed(() => props.items.filter(item => text.value.split(/\s+/).every(word => textOf(item).includes(word))))
-const canTick = (item: Item) => props.box.calls && Boolean(item.type)
+const mayRemind = useSession().may('readCases')
+const isWaiting = computed(() => props.box.key === 'waiting' && mayRemind)
+const canTick = (item: Item) => (props.box.calls || isWaiting.value) && Boolean(item.type)
 const tickable = computed(() => found.value.filter(canTick))
+const tickedIds = computed(() => props.items.map(item => item.id).filter(id => bulk.has(id)))
 </script>
 
 <template>
@@ -30,6 +35,7 @@ const tickable = computed(() => found.value.filter(canTick))
       <el-option v-for="one in kinds.data.value" :key="one.kind" :value="one.kind" :label="`${one.kind} ${one.count}`" />
     </el-select>
     <span class="hint" role="status">找到 {{ found.length }} 件</span>
+    <el-button v-if="isWaiting" type="primary" :disabled="!tickedIds.length" @click="remind(tickedIds)">提醒办理人</el-button>
   </div>
   <ul>
     <WorkRow v-for="item in found" :key="item.kind + item.id" :row="single(item)" :shows="box.shows">
@@ -37,7 +43,7 @@ const tickable = computed(() => found.value.filter(canTick))
         @change="on => bulk.tick([pickedOf(item)], Boolean(on))" />
     </WorkRow>
   </ul>
-  <BulkBar :many="bulk" class="bar" />
+  <BulkBar v-if="!isWaiting" :many="bulk" class="bar" />
 </template>
 
 <style scoped>

@@ -1,5 +1,6 @@
 import type { Answer, Schemas } from '@/api/served'
 import { dayText } from '@/ui/format'
+import { remind } from './remind'
 import { isUpkeep, tally, waitedText, whoseOf, type Item } from './rows'
 import type { CardLine } from './SideCard.vue'
 
@@ -10,9 +11,9 @@ export function routeLines(trips: readonly Schemas['ReadOwnVisitsTrip'][], open:
   return trips.length ? [{ lead: `现场检查 ${trips.length} 处`, about: partners && `与${partners}同行`, word: '查看路线', open }] : []
 }
 
-export function paperLines(papers: Answer<'/api/field/papers'>['papers'] = []): CardLine[] {
+export function paperLines(papers: Answer<'/api/field/papers'>['papers'] = [], action?: CardLine['action']): CardLine[] {
   const titles = papers.filter(paper => paper.owner.mine).map(paper => paper.title)
-  return titles.length ? [{ lead: `待送达文书 ${titles.length} 份`, about: tally(titles, '份'), word: '查看文书', path: '/service' }] : []
+  return titles.length ? [{ lead: `待送达文书 ${titles.length} 份`, about: tally(titles, '份'), path: '/service', action }] : []
 }
 
 /** For a head who dispatches: the visits of the day, and who is still free. */
@@ -27,11 +28,15 @@ export function rosterLines(week: Schemas['ReadWeekWeek'] | undefined, day: stri
 
 /** The latest things that wait for others. A later step of the user himself, whose name is `me`, is left out. */
 export const waitingLines = (uncounted: Schemas['ListUncountedAnswer'] | undefined, me: string, now: number): CardLine[] =>
-  (uncounted?.waiting ?? []).filter(one => !one.next?.awaited.includes(me)).slice(0, MAX_LINES).map(({ item, next }) => {
+  (uncounted?.waiting ?? []).filter(one => !one.next?.awaited.includes(me)).slice(0, MAX_LINES).map(({ item, next, reminded }) => {
     const [step, names] = [next?.step ?? item.step, next?.awaited ?? []]
     const lead = step.startsWith('等待') ? step : `待${names[0] ?? ''}${names.length > 1 ? '等人' : ''}${step}`
-    return { lead, about: `${waitedText(item, now)} · ${item.kind} · ${whoseOf(item)}`, path: item.path }
+    const action = reminded === null ? undefined : { word: reminded ? '今天已提醒' : '提醒', disabled: reminded, run: () => remind([item.id]) }
+    return { lead, about: `${waitedText(item, now)} · ${item.kind} · ${whoseOf(item)}`, path: item.path, action }
   })
+
+export const reminderLines = (reminders: Schemas['ListUncountedAnswer']['reminders'] = []): CardLine[] =>
+  reminders.map(one => ({ lead: `${one.byName}提醒您${one.step}`, about: `${dayText(one.at)} · ${whoseOf(one)}`, word: '去办理', path: one.path }))
 
 /** The officer's certificate if it ends by `lastDay`, and the devices whose calibration will soon be due. */
 export function expiryLines(trips: Schemas['ReadOwnVisitsTrips'] | undefined, coming: readonly Item[] = [], lastDay: string): CardLine[] {

@@ -9,7 +9,7 @@ import FormDrawer from '@/ui/FormDrawer.vue'
 import ListPage from '@/ui/ListPage.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLoad } from '@/ui/useLoad'
-import { dayName, dayOfCell, today } from '@/ui/format'
+import { dayName, dayOfCell, dayText, today } from '@/ui/format'
 import { optionsOf } from '@/ui/tone'
 import { entryTable } from '../file/entries'
 import LabelForm from '../labels/LabelForm.vue'
@@ -26,6 +26,7 @@ const list = ref<{ filter: { on?: string } }>()
 const asOfDay = computed(() => list.value?.filter.on)
 const choices = useMenuChoices()
 const loggerColumns = computed(() => (choices.noLoggers ? [] : ['monitors'] as const))
+const standingColumns = computed(() => (session.may('readClues') && !asOfDay.value ? ['lastVisitOn', 'openProblems', 'permitUntil'] as const : []))
 const creating = ref(false)
 // The industry tree is rendered only once somebody opens it, because GB/T 4754 has a thousand classes.
 const industriesOpened = ref(false)
@@ -44,9 +45,10 @@ function onCreated(id: string) {
 
 <template>
   <ListPage ref="list" name="sources" path="/api/sources" :states="states" search-for="名称片段、拼音首字母、信用代码、MN"
-    :shows="['name', 'condition', 'divisionName', 'industryName', 'risk', 'credit', 'tags', ...loggerColumns, 'permitNo', 'creditCode']"
+    :shows="['name', 'condition', ...standingColumns, 'divisionName', 'industryName', 'risk', 'credit', 'tags', ...loggerColumns, 'permitNo', 'creditCode']"
     :looks="{
       industryName: { text: row => row.industryName || '未填' },
+      lastVisitOn: { text: row => (row.lastVisitOn ? dayText(row.lastVisitOn) : '无记录') },
       airOutlets: { label: '废气口（个）' },
       waterOutlets: { label: '废水口（个）' },
       tags: { text: row => [...row.tags, ...row.labels].join('、') },
@@ -86,6 +88,10 @@ function onCreated(id: string) {
       </template>
     </template>
     <template #cell-condition="{ row }"><StateTag :word="row.condition" :tone="row.conditionTone" /></template>
+    <template #cell-openProblems="{ row }"><b v-if="row.openProblems" class="fault">{{ row.openProblems }}</b></template>
+    <template #cell-permitUntil="{ row: { permitUntil: day } }">
+      <span v-if="day" :class="{ fault: day < today() }">{{ dayText(day) }}{{ day < today() ? ' 已到期' : '' }}</span>
+    </template>
     <template #drawer="{ row }"><SourceSummary :id="row.id" :on="asOfDay" /></template>
     <template #above>
       <p v-if="asOfDay" class="then" role="status">当前为 {{ dayName(asOfDay) }} 24:00 的清单，不含此后的变化；状况仅反映当天是否在产，风险仅显示此后未变更的等级。</p>
