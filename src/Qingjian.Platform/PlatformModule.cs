@@ -81,7 +81,7 @@ public static class PlatformModule
         services.AddScoped<CallerContext>();
         services.AddScoped<KnownFields>().AddFactSource<ClockFact, ClockFactSource>();
         services.AddScoped<StoredInbox>().AddScoped<IDataset, OverdueSet>().AddScoped<CachedInbox>().AddSingleton<OpenInboxEntries>().AddMatterSearch();
-        services.AddScoped<Core.Lists.INextSteps, NextSteps>().AddScoped<NextSteps>().AddScoped<RemindColleagues>();
+        services.AddScoped<Core.Lists.INextSteps, NextSteps>().AddScoped<NextSteps>().AddScoped<ReadReminders>();
         services.AddSingleton<Core.Law.OwnLaw>();
         services.AddScoped(scope => new StepFeed(scope.GetRequiredService<PlatformDb>()));
         services.AddScoped(scope => new AuditTrail(scope.GetRequiredService<PlatformDb>()));

@@ -25,7 +25,7 @@ internal static class AnalysisWords
         var (measure, dimension) = (selection.Measures[0], selection.By[0]);
         var ranked = rows.Where(row => AnalysisRows.GetRankValue(selection, row) is not null);
         var levels = ranked.GroupBy(row => row.Cells[0].Now.Value!.Value).OrderBy(same => same.Key).ToList();
-        var completeOnlyNote = ranked.Count() < rows.Count(row => row.Cells[0].Now.Value is not null) ? "（只比较完整的）" : "";
+        var completeOnlyNote = ranked.Count() < rows.Count(row => row.Cells[0].Now.Value is not null) ? "（不含数据不全的时段）" : "";
         if (levels.Count > 1)
         {
             var (low, high) = (levels[0], levels[^1]);

@@ -80,7 +80,7 @@ internal sealed record Selection(
     public string? DescribeCoverage(Measure measure) =>
         GetKnownDays(measure) is { } known && DaysOf([]) is var (from, to)
             ? Model.PartlyImported
-                ? "只有启用以来的数据是全的"
+                ? "启用前的数据不全"
                 : known.DescribeKnown(from, to)
             : null;
 

@@ -129,6 +129,7 @@ internal sealed class SeedCity(
 
     private void AddEntries(Enterprise firm, int number, CityFile city)
     {
+        var permitFrom = new DateOnly(2023, 7, 1).AddDays(5 * number);
         foreach (var entryData in city.Entries[""].Concat(city.Entries.GetValueOrDefault(firm.Industry, [])))
         {
             var kind = law.Now.Find(entryData.Kind)!;
@@ -148,6 +149,8 @@ internal sealed class SeedCity(
         string FillPlaceholders(string text) =>
             text.Replace("{name}", firm.Name, StringComparison.Ordinal)
                 .Replace("{permitNo}", firm.PermitNo, StringComparison.Ordinal)
+                .Replace("{permitFrom}", $"{permitFrom:O}", StringComparison.Ordinal)
+                .Replace("{permitTo}", $"{permitFrom.AddYears(5).AddDays(-1):O}", StringComparison.Ordinal)
                 .Replace("{division}", firm.Division, StringComparison.Ordinal)
                 .Replace("{county}", divisions.Find(firm.Division)!.Name, StringComparison.Ordinal)
                 .Replace("{n}", $"{number:000}", StringComparison.Ordinal);

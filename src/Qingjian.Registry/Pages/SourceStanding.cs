@@ -8,7 +8,8 @@ internal sealed class SourceStanding(RegistryDb db, IEntries entries, IEnumerabl
     public async Task<List<StableSourceSummary>> AddTo(List<StableSourceSummary> rows, CancellationToken ct)
     {
         var (ids, isStaff) = (rows.ConvertAll(row => row.Id), db.Caller.May(Permission.ReadClues));
-        var permitEnds = (await entries.ListValid("permit", division: null, new(ids), db.Today, ct)).ToLookup(permit => permit.EnterpriseId, ReadLastDay);
+        var permits = await entries.ListValid("permit", division: null, new(ids), db.Today, ct);
+        var permitEnds = permits.Where(permit => !permit.SelfReported).ToLookup(permit => permit.EnterpriseId, ReadLastDay);
         var (visits, problems) = (await LoadDays("last-visit"), await LoadDays("open-problem"));
         return rows.ConvertAll(row =>
             row with

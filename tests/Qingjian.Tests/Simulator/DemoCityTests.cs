@@ -138,7 +138,7 @@ public sealed class DemoCityTests
             }
             from factor in plant.Factors
             where factor.Code == Script.Worst(plant)
-            from hour in Enumerable.Range(0, 28 * 24).Select(at => first.AddDays(-30).AddHours(at))
+            from hour in Enumerable.Range(0, 29 * 24).Select(at => first.AddDays(-30).AddHours(at))
             where Script.Excess(plant, each.Index, factor, hour) > 1
             select $"{each.Index} {hour.DayOfWeek}";
         exceeding.Distinct().ShouldBe(["4 Tuesday", "4 Thursday", "9 Tuesday", "9 Thursday"], ignoreOrder: true);

@@ -59,7 +59,7 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
 
     private static readonly Visit[] Visits =
     [
-        new(35, Toured, "zhifa1", "秦佳佳、秦雪峰", "air", "料场扬尘很大", "hotline", "dust", Dust),
+        new(35, Toured, "zhifa1", "秦佳佳、秦雪峰", "air", "厂区扬尘很大", "hotline", "dust", Dust),
         new(31, "商州九成", "zhifa2", "陶雨桐、秦雪峰", "air", "卸料大厅有臭味", "web", "smell", HallSmell),
         new(28, "山阳丰泽药业", "zhifa1", "钱春、秦雪峰", "water", "自行监测记录不全", "other", null, NoRecords),
         new(24, "洛南青岭食品", "zhifa2", "谢晓明、陶雨桐", "air", "夜间有恶臭", "cityLine", "smell", PoolSmell),
@@ -200,6 +200,8 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
             await foreach (var pause in services.Open(await Clue(lead, visit, ct), ct))
                 yield return pause;
         yield return new(Minutes: 30);
+        if (found is { Sampled: not null, AwaitsResults: false })
+            await new HandSample(officer, clock).HandIn(visit.Firm, ct);
         if (complaint is not null)
         {
             var reply = found is null ? "已到现场检查，没有发现违法行为。" : $"已到现场检查，{found.Facts}，已立案查处。";

@@ -9,19 +9,26 @@ internal sealed class HandSample(Person officer, TimeProvider clock)
 
     private DateOnly Today => DateOnly.FromDateTime(clock.GetUtcNow().ToOffset(TimeSpan.FromHours(8)).DateTime);
 
-    /// <summary>Takes four working days.</summary>
-    public async IAsyncEnumerable<Pause> Follow(string firm, [EnumeratorCancellation] CancellationToken ct)
+    /// <summary>Brings the firm's sample to the laboratory, and answers its path.</summary>
+    public async Task<string> HandIn(string firm, CancellationToken ct)
     {
-        yield return new(Minutes: 70);
         var sample = $"api/samples/{await officer.Find("api/samples", firm, ct)}";
         var receipt = new
         {
             laboratory = Station,
-            by = "孙秀",
+            by = "方静",
             at = clock.GetUtcNow(),
             seal = "whole",
         };
         await officer.Take(sample, "receive", receipt, ct);
+        return sample;
+    }
+
+    /// <summary>Takes four working days.</summary>
+    public async IAsyncEnumerable<Pause> Follow(string firm, [EnumeratorCancellation] CancellationToken ct)
+    {
+        yield return new(Minutes: 70);
+        var sample = await HandIn(firm, ct);
         yield return new(Workdays: 3);
         var report = new
         {

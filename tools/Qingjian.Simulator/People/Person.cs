@@ -77,7 +77,7 @@ internal sealed class Person : IDisposable
     public async Task<string> Upload(string picture, CancellationToken ct)
     {
         using var form = new MultipartFormDataContent();
-        form.Add(new StreamContent(typeof(Person).Assembly.GetManifestResourceStream(picture)!), "file", picture);
+        form.Add(new StreamContent(typeof(Person).Assembly.GetManifestResourceStream(picture)!), "file", picture == "paper.jpg" ? "扫描件.jpg" : picture);
         return (await Send(HttpMethod.Post, "api/files/", form, ct)).GetProperty("id").GetString()!;
     }
 

@@ -8,6 +8,9 @@ internal static class Script
     // The firm of the guided tour has no other matter than its complaint, so its data give no cause for one.
     private const int Toured = 61;
 
+    // The usual level of this sewage plant lies above its limit.
+    private const int Overloaded = 19;
+
     /// <summary>How often a factor is multiplied at a moment; 1 when nothing is wrong.</summary>
     public static double Excess(Plant plant, int place, Substance factor, DateTime local)
     {
@@ -16,7 +19,9 @@ internal static class Script
         if (factor.Code != Worst(plant) || place == Toured)
             return 1;
         if (plant.FirstDay is { } first && DateOnly.FromDateTime(local) is var past && IsTooLateForOrder(past, first))
-            return place is 4 or 9 && local.Hour is 1 or 2 or 3 && HasPastOrders(past) ? (place == 4 ? 2.9 : 3.4) : 1;
+            return place is 4 or 9 && local.Hour is 1 or 2 or 3 && HasPastOrders(past) ? (place == 4 ? 2.9 : 3.4)
+                : place == Overloaded ? 0.5
+                : 1;
         // Two plants are in trouble every day, so that there is always something to see.
         if (place is 4 or 9 && local.Hour is 1 or 2 or 3 or 7 or 8 or 13 or 14 or 19 or 20)
             return place == 4 ? 2.9 : 3.4;
@@ -30,8 +35,8 @@ internal static class Script
         return local.Hour >= begin && local.Hour < begin + 4 ? 2.6 + Weather.Unit(plant.Mn + "height", day) : 1;
     }
 
-    /// <summary>Whether the data of a day are too old for a supervision order when they arrive with the history of the first start.</summary>
-    public static bool IsTooLateForOrder(DateOnly day, DateOnly firstDay) => day < firstDay.AddDays(-2);
+    /// <summary>Whether the data of a day may be too old for a supervision order when they arrive with the history of the first start.</summary>
+    public static bool IsTooLateForOrder(DateOnly day, DateOnly firstDay) => day < firstDay.AddDays(-1);
 
     /// <summary>The past days on which two plants exceed in the small hours. Their loggers send in time on these mornings.</summary>
     public static bool HasPastOrders(DateOnly day) => day.DayOfWeek is DayOfWeek.Tuesday or DayOfWeek.Thursday;

@@ -20,7 +20,6 @@ internal static class InboxEndpoints
         var workbench = app.MapGroup("/api/workbench").WithTags("我的待办");
         workbench.MapGet("/box", ShowBox).Requires(Permission.SignedIn).WithSummary("我的待办的一栏，不分页");
         workbench.MapGet("/uncounted", ListUncounted.Handle).Requires(Permission.SignedIn).WithSummary("未到办理时间和等待他人的事项");
-        workbench.MapPost("/remind", RemindColleagues.Handle).Requires(Permission.ReadCases).WithSummary("提醒同事办理本人正在等待的事项");
         workbench.MapGet("/signing", ListSigning.Handle).Requires(Permission.ReadCases).WithSummary("等本人签批的事项，各附一段据以决定的摘要");
         workbench.MapGet("/team", ShowTeam).Requires(Permission.ReadCases).WithSummary("辖区内在办的信访、线索、任务、问题和案件");
     }

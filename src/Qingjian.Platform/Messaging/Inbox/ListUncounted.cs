@@ -23,14 +23,14 @@ internal static class ListUncounted
         IReadOnlyList<InboxItem> Coming,
         IReadOnlyList<Wait> Waiting,
         int AllWaiting,
-        IReadOnlyList<RemindColleagues.Received> Reminders
+        IReadOnlyList<ReadReminders.Received> Reminders
     );
 
     public static async Task<Ok<Answer>> Handle(
         WholeInbox inbox,
         StoredInbox stored,
         NextSteps steps,
-        RemindColleagues reminders,
+        ReadReminders reminders,
         PlatformDb db,
         CancellationToken ct
     )

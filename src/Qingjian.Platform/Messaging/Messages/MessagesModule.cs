@@ -1,3 +1,4 @@
+using Qingjian.Platform.Core.Access;
 using Qingjian.Platform.Core.Events;
 using Qingjian.Platform.Core.Http;
 using Qingjian.Platform.Core.Storage;
@@ -19,7 +20,7 @@ internal static class MessagesModule
         services.AddRecurring<WatchReceivers>(WatchReceivers.Every).AddScoped<IInboxSource, ReceiverInbox>();
         services.AddScoped(scope => new PublicMail(scope.GetRequiredService<PlatformDb>(), scope.GetRequiredService<MessageSender>()));
         services.AddHandler<OutsideNotice, PlaceMessages>();
-        services.AddRecurring<AnnounceWork>(AnnounceWork.Every);
+        services.AddRecurring<AnnounceWork>(AnnounceWork.Every).AddScoped<RemindColleagues>();
         foreach (var kind in AnnounceWork.Kinds.Append(RemindColleagues.Kind))
             services.AddSingleton(kind);
         if (Background.IsEnabled)
@@ -29,6 +30,11 @@ internal static class MessagesModule
 
     public static void MapMessages(this IEndpointRouteBuilder app)
     {
+        app.MapGroup("/api/workbench")
+            .WithTags("我的待办")
+            .MapPost("/remind", RemindColleagues.Handle)
+            .Requires(Permission.ReadCases)
+            .WithSummary("提醒同事办理本人正在等待的事项");
         var messages = app.MapGroup("/api/messages").WithTags("messages");
         ChannelActions.Map(messages.MapGroup("/channels").ForWholeInstallation());
         TestChannel.Map(messages.MapGroup("/channels"));

@@ -117,7 +117,10 @@ public abstract class KnownDaysTests(HostFixture host)
             "举报件数1件，数据不全，不与上期比较。本系统2026年12月18日启用，该时段只有2026年9月16日至2026年9月30日的数据。没有数据的时间不按0计。"
         );
         var months = await lead.GetAsync("/api/analysis?dataset=complaints&period=thisYear&by=month&compare=before").Done();
-        months.GetProperty("words")[1].GetString().ShouldBe("按月看（只比较完整的），2026年7月、2026年9月最高（均为1件，各占20%），2026年8月最低（0件）。");
+        months
+            .GetProperty("words")[1]
+            .GetString()
+            .ShouldBe("按月看（不含数据不全的时段），2026年7月、2026年9月最高（均为1件，各占20%），2026年8月最低（0件）。");
         months.GetProperty("rows")[11].Each("members", "name").Single().ShouldBe("2026年12月（不全）");
         var autumn = (await lead.GetAsync("/api/analysis?dataset=complaints&period=days&from=2026-09-16&to=2026-10-15&compare=before").Done()).GetProperty(
             "total"

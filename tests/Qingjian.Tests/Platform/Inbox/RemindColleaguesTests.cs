@@ -17,16 +17,14 @@ public sealed class RemindColleaguesTests(SqliteHost host) : IClassFixture<Sqlit
         using var lead = await scene.Lead();
         using var wang = await scene.Officer(scene.Wang, "王执法");
         using var stranger = await host.As(Role.EnforcementOfficer, "611000");
-        var clue = (await scene.ClueFromExceedance(lead)).Id();
-        var task = await scene.TaskFor(lead, clue);
+        var task = await scene.TaskFor(lead, (await scene.ClueFromExceedance(lead)).Id());
         await scene.Accepted(lead, wang, task);
         (await Remind(stranger, task).Code()).ShouldBe("nobody-to-remind", "he has not handled it");
         (await IsReminded()).ShouldBeFalse();
 
-        (await Remind(lead, clue, task, "unknown").Done()).Text("said").ShouldBe("已提醒王执法办理1件事项。1件目前不在等待同事办理，未提醒。");
+        (await Remind(lead, task, "unknown").Done()).Text("said").ShouldBe("已提醒王执法办理1件事项。1件目前不在等待同事办理，未提醒。");
         (await IsReminded()).ShouldBeTrue();
         (await Remind(lead, task).Code()).ShouldBe("nobody-to-remind");
-        (await Remind(lead, clue).Code()).ShouldBe("nobody-to-remind", "the clue waits for the same step");
         var received = (await Received(wang)).ShouldHaveSingleItem();
         (received.Text("byName"), received.Text("step"), received.Text("path")).ShouldBe(("支队长", "到达现场", $"/tasks/{task}"));
         (await Received(stranger)).ShouldBeEmpty();

@@ -96,16 +96,6 @@ public sealed class WorkbenchOnSqlite(SqliteHost host) : IClassFixture<SqliteHos
     }
 
     [Fact]
-    public async Task A_turn_stands_in_its_own_group_or_else_in_that_of_its_entity()
-    {
-        var caseFile = await host.Bear(CasesModule.StateMachine, CaseState.Filed, it => it.With("Filing", it.Filing with { Unit = new(UnitStanding.Asked) }));
-        using var lead = await host.As(Role.EnforcementLead, BareThings.Place);
-        var row = (await lead.Read("/api/workbench/box")).GetProperty("items").EnumerateArray().Single(each => each.Id() == caseFile.Id);
-        (row.Text("step"), row.Text("group")).ShouldBe(("补签机构意见", "approve"));
-        TurnRow.BuildRows(caseFile, host.Clock.GetUtcNow()).Single(each => each.Step == "开始调查").WorkGroup.ShouldBe(WorkGroup.Cases);
-    }
-
-    [Fact]
     public async Task Favourites_belong_to_the_person_and_parts_to_the_bureau()
     {
         using var officer = await host.As(Role.EnforcementOfficer, "611002", personId: "favouring");
@@ -121,5 +111,20 @@ public sealed class WorkbenchOnSqlite(SqliteHost host) : IClassFixture<SqliteHos
         await administrator.PutAsJsonAsync("/api/settings/parts", new { version = 0, off = new List<string> { "power" } }).Done();
         Texts(await officer.Read("/api/menu"), "off").ShouldBe(["power"]);
         await officer.Read("/api/meters");
+    }
+}
+
+/// <summary>It has a host of its own, because its case names no officers and so stands in the inbox of every officer of the city.</summary>
+[Trait("run", "quick")]
+public sealed class WorkGroupTests(SqliteHost host) : IClassFixture<SqliteHost>
+{
+    [Fact]
+    public async Task A_turn_stands_in_its_own_group_or_else_in_that_of_its_entity()
+    {
+        var caseFile = await host.Bear(CasesModule.StateMachine, CaseState.Filed, it => it.With("Filing", it.Filing with { Unit = new(UnitStanding.Asked) }));
+        using var lead = await host.As(Role.EnforcementLead, BareThings.Place);
+        var row = (await lead.Read("/api/workbench/box")).GetProperty("items").EnumerateArray().Single(each => each.Id() == caseFile.Id);
+        (row.Text("step"), row.Text("group")).ShouldBe(("补签机构意见", "approve"));
+        TurnRow.BuildRows(caseFile, host.Clock.GetUtcNow()).Single(each => each.Step == "开始调查").WorkGroup.ShouldBe(WorkGroup.Cases);
     }
 }

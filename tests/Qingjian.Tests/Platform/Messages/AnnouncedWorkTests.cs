@@ -5,7 +5,6 @@ using Qingjian.Cases;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Platform.Core.Access;
 using Qingjian.Platform.Core.Storage;
-using Qingjian.Platform.Messaging.Inbox;
 using Qingjian.Platform.Messaging.Messages;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Fixtures;

@@ -94,11 +94,13 @@ describe('the law on the phone', () => {
   })
 
   it('puts the binding standard before a policy for the same plant, unless the policy is asked for', () => {
+    const violations = [{ name: '未开展自行监测', article: '生态环境法典第1086条', told: ['水泥厂没有测氮氧化物'] }]
     const policies = limits.filter(file => file.authority === 'policy').map(file => ({ ...shipped(file.id), isPolicy: true }))
-    const ask = searchOf([...texts, ...policies, ...['GB 4915-2013', 'GB 13223-2011', 'GB 28662-2012'].map(id => shipped(id))], () => true)
-    const first = (query: string) => ask(query).hits.find(hit => hit.article.number === null)!.article.label
+    const ask = searchOf([...texts, ...policies, ...['GB 4915-2013', 'GB 13223-2011', 'GB 28662-2012'].map(id => shipped(id))], () => true, { violations })
+    const first = (query: string) => ask(query).hits[0]!.article.label
     for (const query of ['水泥窑氮氧化物', '水泥窑氮氧化物限值是多少']) expect(first(query), query).toBe('水泥窑及窑尾余热利用系统')
     expect(first('燃煤电厂二氧化硫限值')).toMatch(/^火电(?!.*超低)/)
+    expect(first('烧结机头颗粒物')).toMatch(/烧结机(?!.*超低)/)
     expect(first('水泥窑超低排放氮氧化物')).toBe('水泥窑及窑尾(超低排放)')
     expect(first('焦炉烟囱氮氧化物')).toBe('钢铁-焦炉烟囱(超低排放)')
   })

@@ -37,7 +37,6 @@ const runsOf = (text: string) => [...new Set(text.match(/[\u3400-\u9fff]+|[a-z]+
 // Chinese has no spaces, so every pair of adjacent characters is treated as a word.
 const pairsOf = (run: string) => (run.length < 3 || run < '\u3400' ? [run] : [...run.slice(1)].map((_, at) => run.slice(at, at + 2)))
 const sum = (numbers: readonly number[]) => numbers.reduce((allEntries, one) => allEntries + one, 0)
-const placeOf = (hit: Hit) => hit.text.articles.indexOf(hit.article)
 
 function countIn(body: string, term: string) {
   let count = 0
@@ -86,6 +85,7 @@ function putTablesFirst(hits: readonly Hit[], query: string) {
   const isNamed = names.some(name => name.length > 1 && query.includes(normalise(name)))
   const terms = best ? categoryTermsOf(query, best.text) : []
   const fitOf = (hit: Hit) => amendmentOf(hit) ? -1 : terms.filter(term => normalise(hit.article.label).includes(term)).length
+  const placeOf = (hit: Hit) => hit.text.articles.indexOf(hit.article)
   const named = tables.filter(hit => isNamed && hit.text === best!.text).sort((one, other) => fitOf(other) - fitOf(one) || placeOf(one) - placeOf(other))
   const others = tables.filter(hit => !named.includes(hit))
     .map((hit, at, all) => ({ hit, rank: all.slice(0, at).filter(earlier => earlier.text === hit.text).length }))
@@ -94,15 +94,16 @@ function putTablesFirst(hits: readonly Hit[], query: string) {
 
 /** A policy binds only through a permit. Unless the query asks for it, the tables that a standard of the same industry has for the same plant come before it.
  * The label of a policy's table begins with its industry. */
-function putBindingFirst(hits: Hit[], query: string) {
+function putBindingFirst(hits: Hit[], query: string, candidates: readonly Hit[]) {
   const at = query.includes('超低') ? -1 : hits.findIndex(hit => hit.text.isPolicy)
   if (at < 0) return hits
-  const [{ label }, later] = [hits[at]!.article, hits.slice(at)]
+  const [{ label }, earlier] = [hits[at]!.article, hits.slice(0, at)]
   const fitOf = ({ text, article }: Hit) => text.isPolicy || article.number !== null || !text.title.includes(label.slice(0, 2)) ? 0
     : runsOf(label).flatMap(pairsOf).filter(term => query.includes(term) && article.label.includes(term)).length
-  const best = Math.max(1, ...hits.map(fitOf))
-  const binding = later.filter(hit => fitOf(hit) === best && !amendmentOf(hit)).sort((one, other) => placeOf(one) - placeOf(other))
-  return [...hits.slice(0, at), ...binding, ...later.filter(hit => !binding.includes(hit))]
+  const isAmong = (some: readonly Hit[], { article }: Hit) => some.some(hit => hit.article === article)
+  const best = Math.max(1, ...candidates.map(fitOf))
+  const binding = candidates.filter(hit => fitOf(hit) === best && !amendmentOf(hit) && !isAmong(earlier, hit))
+  return [...earlier, ...binding, ...hits.slice(at).filter(hit => !isAmong(binding, hit))]
 }
 
 /** Returns a function that searches the texts. It ranks as the server does (`SearchStatutes`), with texts in force today first. A phone scans a few thousand
@@ -173,11 +174,17 @@ export function searchOf(texts: readonly Statute[], isInForce: (text: Statute) =
     return weights
   }
 
+  /** A plant and one of its pollutants without further words, such as 水泥窑氮氧化物, ask for a limit. */
+  const namesPlantAndPollutant = (query: string) => allEntries.some(({ article, also }) => article.number === null && article.paragraphs.some(line => {
+    const pollutant = normalise(line.split(' ')[0]!)
+    return query.endsWith(pollutant) && shareCovered(runsOf(query.slice(0, -pollutant.length)), term => also.includes(term)) === 1
+  }))
+
   function findByWords(query: string): Found {
     const expandedQuery = synonyms.reduce((text, { written, typed }) => typed.reduce((each, one) => each.split(normalise(one)).join(` ${written} `), text),
       query)
     const runs = runsOf(expandedQuery.replace(asksForLimit, ' 限值 ').replace(questionWords, ' '))
-    const wantsLimit = runs.includes('限值')
+    const wantsLimit = runs.includes('限值') || namesPlantAndPollutant(runs.join(' '))
     const terms = [...new Set(runs.flatMap(pairsOf))]
     if (!terms.length) return { hits: [], how: 'whole', absent: [], words: [] }
     const resemblances = wantsLimit ? [] : resembleCauses(runsOf(query.replace(questionWords, ' ')).flatMap(pairsOf))
@@ -196,10 +203,7 @@ export function searchOf(texts: readonly Statute[], isInForce: (text: Statute) =
       if (!cause && !answer && !sum(count) && !(whole && isTable)) return []
       const words = sum(count.map((times, at) => rarity[at]! * times / (times + 0.3 + 0.9 * body.length / meanLength))) / sum(rarity)
       const unbroken = runs.filter(run => body.includes(run)).length / runs.length
-      const covered = isTable ? shareCovered(runs, has) : 0
-      // A plant and a pollutant without further words ask for a limit too.
-      const namesPlant = covered === 1 && sum(count) ? shareCovered(runs, term => article.label.includes(term)) : 0
-      const namesStandard = isTable ? shareCovered(runs, term => about.includes(term)) + (wantsLimit ? covered : namesPlant) : 0
+      const namesStandard = isTable ? shareCovered(runs, term => about.includes(term)) + (wantsLimit ? shareCovered(runs, has) : 0) : 0
       // Where the code and a regulation punish the same act, the code prevails.
       const byCode = cause && text.title.endsWith('法典') ? 0.05 : 0
       const score = words + unbroken / 2 + (cause?.weight ?? 0) + byCode + answer + 2 * namesStandard
@@ -208,7 +212,7 @@ export function searchOf(texts: readonly Statute[], isInForce: (text: Statute) =
     const partly = !scored.some(each => each.fits)
     const hits = scored.filter(each => partly || each.fits).sort((one, other) => other.score - one.score).map(each => each.hit)
     const ordered = wantsLimit && !answers.size ? putTablesFirst(inForceFirst(hits), query) : inForceFirst(hits)
-    return { hits: putBindingFirst(ordered, query), how: partly ? 'partly' : 'whole', absent, words: terms }
+    return { hits: putBindingFirst(ordered, query, allEntries), how: partly ? 'partly' : 'whole', absent, words: terms }
   }
 
   return (query: string): Found => {

@@ -77,7 +77,7 @@ const accept = () => run(async () => { await call('POST', `/api/tasks/${id}/acce
         <h2>{{ headline(job) }}</h2>
         <template v-if="series">
           <p class="hint">
-            {{ [series.outlet.name, series.factor.name, unitText(series.factor.unit)].filter(Boolean).join('，') }}，到
+            {{ [series.outlet.name, series.factor.name, unitText(series.factor.unit)].filter(Boolean).join('，') }}，截至
             {{ shortText(toMillis(series.outlet.from) + 72 * 3_600_000) }}
           </p>
           <Curve :series="series" :height="180" />
@@ -111,7 +111,7 @@ const accept = () => run(async () => { await call('POST', `/api/tasks/${id}/acce
           <span class="grow">
             <span>{{ dayText(one.at) }}检查过，{{ one.found === null ? '待监测结果' : one.found ? '发现问题' : '未发现问题' }}</span>
             <span v-if="one.found && !job.look?.problems.some(open => one.violation.includes(open.matter))"
-              class="hint written">{{ one.violation }}{{ one.measures }}</span>
+              class="hint written">{{ [one.violation.replace(/。$/, ''), one.measures].filter(Boolean).join('。') }}</span>
           </span>
         </li>
         <li v-if="!job.enterpriseId" class="row">

@@ -47,7 +47,7 @@ const otherJobs = computed(() => {
 const tones: Record<string, string> = { 'in-time': 'good', near: 'near', overdue: 'bad' }
 const describeJob = (job: Job) => [
   job.recused && `${job.recused}回避，待改派`,
-  job.visitOn > today ? `${dayText(job.visitOn)}去` : '', job.outer, distanceTo(job) === undefined ? job.number : distanceText(distanceTo(job)!),
+  job.visitOn > today ? `${dayText(job.visitOn)}检查` : '', job.outer, distanceTo(job) === undefined ? job.number : distanceText(distanceTo(job)!),
 ]
   .filter(Boolean).join('，')
 </script>
@@ -108,6 +108,7 @@ const describeJob = (job: Job) => [
 
 <style scoped>
 .target { font-size: 22px; }
+.line > b { flex: none; }
 .look { flex-grow: 1.7; }
 .job { content-visibility: auto; contain-intrinsic-size: auto 72px; }
 </style>

@@ -54,5 +54,6 @@ const choose = (choice: { tier?: string, tableId?: string }) => Object.assign(as
 <style scoped>
 .trial { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(380px, 100%), 1fr)); gap: var(--gap-6); align-items: start; }
 section { position: sticky; top: 0; padding: var(--gap-3); background: var(--page); border-radius: var(--radius); }
+.el-radio-group { display: grid; max-height: 200px; overflow-y: auto; }
 :deep(.el-radio) { height: auto; margin: 0 0 6px; line-height: 1.5; white-space: normal; }
 </style>

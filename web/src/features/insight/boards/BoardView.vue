@@ -66,7 +66,7 @@ async function remove(board: Board) {
           <el-button v-if="data.mine" type="primary" @click="isArranging = true">编排</el-button>
           <el-button v-else text @click="copy(data)">复制到我的看板</el-button>
         </header>
-        <p v-if="caveat" class="hint caveat">{{ caveat }}</p>
+        <details v-if="caveat" class="hint caveat"><summary>部分时段数据不全，查看说明</summary>{{ caveat }}</details>
         <div v-if="data.pieces.length" class="board">
           <BoardPiece v-for="(piece, at) in data.pieces" :key="`${data.version}-${at}`" :piece="piece" :days="days"
             @caveat="(title: string, note: string) => { caveats[at] = { title, note } }" />

@@ -29,7 +29,7 @@ if (dispatches) useLive('tasks', () => void week.reload(), 5_000)
 const dueTrips = computed(() => props.trips?.items.filter(trip => trip.on <= today()) ?? [])
 onDeactivated(() => { showsRoute.value = false })
 const { busy: isPrinting, run } = useBusy()
-const print = () => run(() => download('/api/papers-to-serve/pdf'), '已下载文书及空白送达回证，请单面打印')
+const print = () => run(() => download('/api/papers-to-serve/pdf'), '已下载，请单面打印。未盖电子印章的文书须另行盖章')
 const outing = computed(() => [
   ...routeLines(dueTrips.value, () => { showsRoute.value = true }),
   ...paperLines(papers.data.value?.papers, { word: isPrinting.value ? '正在合并…' : '一并打印', disabled: isPrinting.value, run: print }),

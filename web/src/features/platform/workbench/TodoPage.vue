@@ -132,4 +132,5 @@ h1 { font-size: 22px; line-height: 1.4; } h1 a { color: var(--overdue-text); }
 aside { --card: 350px; align-self: stretch; } .wide { --card: 460px; }
 aside > :deep(section) { width: var(--card); margin: 0 0 var(--gap-3) var(--gap-3); }
 @media (max-width: 1100px) { .todo { grid-template-columns: minmax(0, 1fr); } aside > :deep(section) { width: auto; margin-left: 0; } }
+@media (max-width: 700px) { [role=tablist] { overflow-x: auto; white-space: nowrap; } .bar > button { margin: 8px 0 8px auto; } }
 </style>

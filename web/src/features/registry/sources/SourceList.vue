@@ -48,7 +48,7 @@ function onCreated(id: string) {
     :shows="['name', 'condition', ...standingColumns, 'divisionName', 'industryName', 'risk', 'credit', 'tags', ...loggerColumns, 'permitNo', 'creditCode']"
     :looks="{
       industryName: { text: row => row.industryName || '未填' },
-      lastVisitOn: { text: row => (row.lastVisitOn ? dayText(row.lastVisitOn) : '无记录') },
+      lastVisitOn: { none: '无记录' }, permitUntil: { none: '未登记' },
       airOutlets: { label: '废气口（个）' },
       waterOutlets: { label: '废水口（个）' },
       tags: { text: row => [...row.tags, ...row.labels].join('、') },

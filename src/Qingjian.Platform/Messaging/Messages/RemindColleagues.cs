@@ -1,17 +1,14 @@
-using Qingjian.Platform.Core.Access;
 using Qingjian.Platform.Core.Http;
 using Qingjian.Platform.Core.Storage;
 using Qingjian.Platform.Core.Workflows;
+using Qingjian.Platform.Messaging.Inbox;
 using Qingjian.Platform.Messaging.Live;
-using Qingjian.Platform.Messaging.Messages;
 
-namespace Qingjian.Platform.Messaging.Inbox;
+namespace Qingjian.Platform.Messaging.Messages;
 
 /// <summary>提醒: tells the colleagues for whom the caller's matters wait. They see it in 我的待办, and each gets one outside message with only the count.</summary>
-internal sealed class RemindColleagues(PlatformDb db, StoredInbox inbox, NextSteps steps, LiveSignals live)
+internal sealed class RemindColleagues(PlatformDb db, StoredInbox inbox, NextSteps steps, ReadReminders reminders, LiveSignals live)
 {
-    private const int DaysShown = 7;
-
     public static readonly MessageKind Kind = AnnounceWork.DefineKind("work.reminder", "同事提醒", "同事提醒您办理{编号}事项");
 
     /// <param name="Ids">Lines of the caller's box 等待他人.</param>
@@ -20,47 +17,15 @@ internal sealed class RemindColleagues(PlatformDb db, StoredInbox inbox, NextSte
     /// <param name="Said">Who was reminded, and why some matters were left out.</param>
     internal sealed record Answer(int Reminded, string Said);
 
-    /// <summary>A reminder of a step that is still the caller's.</summary>
-    internal sealed record Received(string ByName, DateTimeOffset At, string Step, string Title, string Path);
-
     public static Task<Outcome<Answer>> Handle([Validated] Request request, RemindColleagues remind, CancellationToken ct) => remind.Send(request.Ids, ct);
-
-    /// <summary>The ids among these of entities whose colleagues were reminded today.</summary>
-    public async Task<HashSet<string>> FindRemindedToday(IEnumerable<string> objectIds, CancellationToken ct)
-    {
-        var ids = objectIds.Select(id => Reminder.IdOf(id, db.Today)).ToList();
-        return await db.Set<Reminder>().Where(each => ids.Contains(each.Id)).Select(each => each.ObjectId).ToHashSetAsync(ct);
-    }
-
-    /// <summary>The latest reminder of each of the caller's steps within the last week, the latest first.</summary>
-    public async Task<List<Received>> ListReceived(CancellationToken ct)
-    {
-        var (since, mark) = (db.Now.AddDays(-DaysShown), $"|{db.Caller.PersonId}|");
-        var reminders = await db.Set<Reminder>()
-            .AsNoTracking()
-            .Where(each => each.At >= since && each.People.Contains(mark))
-            .OrderByDescending(each => each.At)
-            .ThenBy(each => each.Id)
-            .ToListAsync(ct);
-        if (reminders.Count == 0)
-            return [];
-        var own = (await steps.Load(reminders.ConvertAll(each => each.ObjectId), ct)).Own;
-        return
-        [
-            .. from reminder in reminders.DistinctBy(each => each.ObjectId)
-            let entry = own.GetValueOrDefault(reminder.ObjectId)
-            where entry is not null && entry.Step == reminder.Step
-            select new Received(reminder.ByName, reminder.At, entry.Step, entry.Title, entry.Path),
-        ];
-    }
 
     private async Task<Outcome<Answer>> Send(IReadOnlyList<string> asked, CancellationToken ct)
     {
         var waiting = (await inbox.Read(InboxBox.Waiting, kind: null, WholeInbox.DeepestRow, ct)).Items.Select(item => item.Id).Intersect(asked).ToList();
         var awaited = (await steps.Load(waiting, ct)).FindColleagues(db.Caller, db.Now).Values;
-        // A complaint and its clue wait for the same step of their task.
+        // Complaints that were joined wait for the same step of one task.
         var turns = awaited.DistinctBy(each => each.Entry.ObjectId).ToList();
-        var remindedToday = await FindRemindedToday(turns.Select(each => each.Entry.ObjectId), ct);
+        var remindedToday = await reminders.FindRemindedToday(turns.Select(each => each.Entry.ObjectId), ct);
         turns.RemoveAll(each => remindedToday.Contains(each.Entry.ObjectId));
         var withoutColleague = asked.Distinct().Count() - awaited.Count;
         var leftOut =
