@@ -99,6 +99,10 @@ internal enum Channel
 
     [Label("上级交办")]
     Superior,
+
+    /// <summary>A call to the bureau or to one of its officers, which came through no hotline.</summary>
+    [Label("直接来电")]
+    Telephone,
 }
 
 internal enum Satisfaction

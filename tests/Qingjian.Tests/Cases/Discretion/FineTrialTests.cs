@@ -25,10 +25,10 @@ public sealed class FineTrialTests(SqliteHost host) : IClassFixture<SqliteHost>
     public async Task A_trial_says_what_it_lacks()
     {
         using var officer = await host.As(Role.EnforcementOfficer, "611002");
-        var cause = (await officer.Read("/api/causes?q=报告书项目未批先建&state=holds")).Each("items", "id").First()!;
+        const string cause = "V127";
         var baseless = await Try(officer, cause, []).Done();
-        (baseless.GetProperty("final").ValueKind, baseless.Text("said")).ShouldBe((JsonValueKind.Null, "请填写建设项目总投资额（元）。"));
-        (await Try(officer, cause, [], 10_000_000).Done()).GetProperty("final").GetDecimal().ShouldBe(100_000, "one percent is the least");
+        (baseless.GetProperty("final").ValueKind, baseless.Text("said")).ShouldBe((JsonValueKind.Null, "请填写所收费用（元）。"));
+        (await Try(officer, cause, [], 300_000).Done()).GetProperty("final").GetDecimal().ShouldBe(300_000, "once the fee is the least");
         (await Try(officer, cause, [], -1).Code()).ShouldBe("fine-base");
         (await Try(officer, "V999", []).Code()).ShouldBe("no-fine");
     }

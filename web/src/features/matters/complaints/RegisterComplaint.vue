@@ -5,6 +5,7 @@ import { call } from '@/api/client'
 import type { StoredFile } from '@/api/served'
 import { words } from '@/api/words'
 import { useDivisions } from '@/frame/divisions'
+import { useSession } from '@/frame/session'
 import ActionDialog from '@/ui/ActionDialog.vue'
 import { useAssistantOn } from '@/ui/assistant/useAssistant'
 import CountyPicker from '@/ui/CountyPicker.vue'
@@ -20,9 +21,9 @@ import { codesGiven, sourcesChosen, wholeDay } from './complaint'
 
 /** 登记举报. A pasted work order fills the fields that can be parsed reliably. After saving, the complaint opens, ready to be accepted. */
 const open = defineModel<boolean>('open', { required: true })
-const [router, divisions] = [useRouter(), useDivisions()]
+const [router, divisions, session] = [useRouter(), useDivisions(), useSession()]
 const blankModel = () => ({
-  channel: 'cityLine' as keyof typeof words.Channel, kind: null as keyof typeof words.Nuisance | null,
+  channel: (session.may('registerComplaints') ? 'cityLine' : 'telephone') as keyof typeof words.Channel, kind: null as keyof typeof words.Nuisance | null,
   division: (/^\d{6}$/.test(divisions.area) && !divisions.area.endsWith('00') ? divisions.area : null) as string | null,
   place: '', text: '', outerNumber: '', receivedAt: isoText() as string | null | undefined, outerDueAt: null as string | null | undefined,
   name: '', phone: '', files: [] as StoredFile[], secret: false, source: null as { id: string, name: string } | null,
