@@ -59,7 +59,7 @@ describe('the law on the phone', () => {
   type Category = { category: string, limits?: { pollutant: string, limit?: string }[] }
   type Limits = { id: string, title: string, authority?: string, supplements?: string, categories?: Category[] }
   const limits = read<Limits>('limits')
-  const pollutants: Record<string, string> = { a21026: '二氧化硫', a21002: '氮氧化物' }
+  const pollutants: Record<string, string> = { a34013: '烟尘', a21026: '二氧化硫', a21002: '氮氧化物' }
   /** A shipped standard with its tables, much as the handbook holds it. */
   function shipped(id: string, words: string[] = []) {
     const parts = limits.filter(file => (file.supplements ?? file.id) === id)

@@ -176,8 +176,8 @@ export function searchOf(texts: readonly Statute[], isInForce: (text: Statute) =
 
   /** A plant and one of its pollutants without further words, such as 水泥窑氮氧化物, ask for a limit. */
   const namesPlantAndPollutant = (query: string) => allEntries.some(({ article, also }) => article.number === null && article.paragraphs.some(line => {
-    const pollutant = normalise(line.split(' ')[0]!)
-    return query.endsWith(pollutant) && shareCovered(runsOf(query.slice(0, -pollutant.length)), term => also.includes(term)) === 1
+    const pollutant = normalise(line.split(' ')[0]!).replace('烟尘', query.endsWith('颗粒物') ? '颗粒物' : '烟尘')
+    return query.endsWith(pollutant) && shareCovered(runsOf(query.slice(0, -pollutant.length)), term => also.includes(term)) >= 2 / 3
   }))
 
   function findByWords(query: string): Found {

@@ -5,18 +5,15 @@ import { get } from '@/api/client'
 import { pathOf, useBoards } from '@/features/insight/boards/board'
 import { useDivisions } from '@/frame/divisions'
 import { plainText } from '@/ui/format'
-import type { FormValues } from '@/ui/formOptions'
-import RequestButton from '@/ui/RequestButton.vue'
 import { useLoad } from '@/ui/useLoad'
 import { addressOf, firstQuestion } from './question'
 
-/** Beside the heading of a view of 执法统计: the ways to the other boards, to 自助分析 and to a new board. */
+/** Beside the heading of a view of 执法统计: the ways to the other boards and to 自助分析. */
 defineProps<{ offersDesk?: boolean }>()
 const [router, boards, divisions] = [useRouter(), useBoards(), useDivisions()]
 const { data: all, reload } = useLoad(() => get('/api/boards'))
 watch(() => boards.changes, reload)
 const sorted = computed(() => [...all.value ?? []].sort((a, b) => Number(a.mine) - Number(b.mine)))
-const createBoard = ({ title }: FormValues) => boards.keep({ title: title as string, period: 'thisMonth', pieces: [] })
 </script>
 
 <template>
@@ -30,6 +27,6 @@ const createBoard = ({ title }: FormValues) => boards.keep({ title: title as str
       </template>
     </el-dropdown>
     <RouterLink v-if="offersDesk" :to="{ query: addressOf({ ...firstQuestion(divisions.area), ...divisions.scope }) }">自助分析</RouterLink>
-    <RequestButton path="/api/boards" word="新建看板" verb="新建" size="small" :send="createBoard" @done="made => router.push(pathOf((made as { id: string }).id))" />
+    <slot />
   </nav>
 </template>
