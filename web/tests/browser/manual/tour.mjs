@@ -12,7 +12,7 @@ const stops = [
   ...['complaints', 'tasks', 'inspections', 'cases', 'papers', 'publication'].map(list => [`${list}/`, firm]),
   ['samples/', /超标\s*1\.84\s*倍/],
   // It opens on air or on water, whichever exceeds at this hour.
-  ['readings/latest', /洛南嘉禾热电|柞水白露药业/],
+  ['readings/latest', /洛南嘉禾热电|柞水双河污水处理/],
   ['orders/', '小时均值超标'],
   ['cross-checks', '3车次，共移出'],
 ]
