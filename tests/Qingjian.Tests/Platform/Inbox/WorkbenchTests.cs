@@ -65,6 +65,8 @@ public sealed class WorkbenchOnSqlite(SqliteHost host) : IClassFixture<SqliteHos
         var scene = await MattersScene.Set(host);
         using var lead = await scene.Lead();
         using var wang = await scene.Officer(scene.Wang, "王");
+        // Only somebody with an account is awaited.
+        using var li = await scene.Officer(scene.Li, "李");
         var task = await scene.TaskFor(lead, (await scene.ClueFromExceedance(lead)).Id());
         await scene.Accepted(lead, wang, task);
         async Task<JsonElement> Row(HttpClient who, string path) =>
@@ -74,10 +76,11 @@ public sealed class WorkbenchOnSqlite(SqliteHost host) : IClassFixture<SqliteHos
         (await Row(lead, "/api/workbench/team")).Text("step").ShouldBe("到达现场");
         (await lead.Read("/api/workbench/team?step=送达")).Each("items", "id").ShouldBeEmpty();
         (await Row(wang, "/api/workbench/box")).Text("group").ShouldBe("visit");
-        (await wang.Read("/api/workbench/box?kind=案件")).Each("items", "id").ShouldNotContain(task);
+        (await wang.Read("/api/workbench/box?kind=案件")).Each("items", "id").ShouldBeEmpty();
         var waiting = (await lead.Read("/api/workbench/uncounted")).GetProperty("waiting").EnumerateArray();
         var next = waiting.Single(each => each.GetProperty("item").Id() == task).GetProperty("next");
-        (next.Text("step"), next.GetProperty("awaited").GetArrayLength()).ShouldBe(("到达现场", 1));
+        next.Text("step").ShouldBe("到达现场");
+        Texts(next, "awaited").ShouldBe(["王", "李"]);
         (await wang.Read("/api/inbox/kinds"))
             .EnumerateArray()
             .Sum(kind => kind.GetProperty("count").GetInt32())
@@ -90,16 +93,6 @@ public sealed class WorkbenchOnSqlite(SqliteHost host) : IClassFixture<SqliteHos
         var after = await Row(wang, "/api/inbox");
         after.Text("matter").ShouldContain("二氧化硫");
         after.Text("arrivedAt").ShouldBe(before.Text("arrivedAt"));
-    }
-
-    [Fact]
-    public async Task A_turn_stands_in_its_own_group_or_else_in_that_of_its_entity()
-    {
-        var caseFile = await host.Bear(CasesModule.StateMachine, CaseState.Filed, it => it.With("Filing", it.Filing with { Unit = new(UnitStanding.Asked) }));
-        using var lead = await host.As(Role.EnforcementLead, BareThings.Place);
-        var row = (await lead.Read("/api/workbench/box")).GetProperty("items").EnumerateArray().Single(each => each.Id() == caseFile.Id);
-        (row.Text("step"), row.Text("group")).ShouldBe(("补签机构意见", "approve"));
-        TurnRow.BuildRows(caseFile, host.Clock.GetUtcNow()).Single(each => each.Step == "开始调查").WorkGroup.ShouldBe(WorkGroup.Cases);
     }
 
     [Fact]
@@ -118,5 +111,20 @@ public sealed class WorkbenchOnSqlite(SqliteHost host) : IClassFixture<SqliteHos
         await administrator.PutAsJsonAsync("/api/settings/parts", new { version = 0, off = new List<string> { "power" } }).Done();
         Texts(await officer.Read("/api/menu"), "off").ShouldBe(["power"]);
         await officer.Read("/api/meters");
+    }
+}
+
+/// <summary>It has a host of its own, because its case names no officers and so stands in the inbox of every officer of the city.</summary>
+[Trait("run", "quick")]
+public sealed class WorkGroupTests(SqliteHost host) : IClassFixture<SqliteHost>
+{
+    [Fact]
+    public async Task A_turn_stands_in_its_own_group_or_else_in_that_of_its_entity()
+    {
+        var caseFile = await host.Bear(CasesModule.StateMachine, CaseState.Filed, it => it.With("Filing", it.Filing with { Unit = new(UnitStanding.Asked) }));
+        using var lead = await host.As(Role.EnforcementLead, BareThings.Place);
+        var row = (await lead.Read("/api/workbench/box")).GetProperty("items").EnumerateArray().Single(each => each.Id() == caseFile.Id);
+        (row.Text("step"), row.Text("group")).ShouldBe(("补签机构意见", "approve"));
+        TurnRow.BuildRows(caseFile, host.Clock.GetUtcNow()).Single(each => each.Step == "开始调查").WorkGroup.ShouldBe(WorkGroup.Cases);
     }
 }

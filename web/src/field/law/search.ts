@@ -92,6 +92,20 @@ function putTablesFirst(hits: readonly Hit[], query: string) {
   return [...named, ...others.sort((one, other) => one.rank - other.rank).map(each => each.hit), ...hits.filter(hit => hit.article.number !== null)]
 }
 
+/** A policy binds only through a permit. Unless the query asks for it, the tables that a standard of the same industry has for the same plant come before it.
+ * The label of a policy's table begins with its industry. */
+function putBindingFirst(hits: Hit[], query: string, candidates: readonly Hit[]) {
+  const at = query.includes('超低') ? -1 : hits.findIndex(hit => hit.text.isPolicy)
+  if (at < 0) return hits
+  const [{ label }, earlier] = [hits[at]!.article, hits.slice(0, at)]
+  const fitOf = ({ text, article }: Hit) => text.isPolicy || article.number !== null || !text.title.includes(label.slice(0, 2)) ? 0
+    : runsOf(label).flatMap(pairsOf).filter(term => query.includes(term) && article.label.includes(term)).length
+  const isAmong = (some: readonly Hit[], { article }: Hit) => some.some(hit => hit.article === article)
+  const best = Math.max(1, ...candidates.map(fitOf))
+  const binding = candidates.filter(hit => fitOf(hit) === best && !amendmentOf(hit) && !isAmong(earlier, hit))
+  return [...earlier, ...binding, ...hits.slice(at).filter(hit => !isAmong(binding, hit))]
+}
+
 /** Returns a function that searches the texts. It ranks as the server does (`SearchStatutes`), with texts in force today first. A phone scans a few thousand
  * articles in less time than it would need to index them. */
 export function searchOf(texts: readonly Statute[], isInForce: (text: Statute) => boolean, { synonyms = [], violations = [], questions = [] }: Sayings = {}) {
@@ -160,11 +174,17 @@ export function searchOf(texts: readonly Statute[], isInForce: (text: Statute) =
     return weights
   }
 
+  /** A plant and one of its pollutants without further words, such as 水泥窑氮氧化物, ask for a limit. */
+  const namesPlantAndPollutant = (query: string) => allEntries.some(({ article, also }) => article.number === null && article.paragraphs.some(line => {
+    const pollutant = normalise(line.split(' ')[0]!).replace('烟尘', query.endsWith('颗粒物') ? '颗粒物' : '烟尘')
+    return query.endsWith(pollutant) && shareCovered(runsOf(query.slice(0, -pollutant.length)), term => also.includes(term)) >= 2 / 3
+  }))
+
   function findByWords(query: string): Found {
     const expandedQuery = synonyms.reduce((text, { written, typed }) => typed.reduce((each, one) => each.split(normalise(one)).join(` ${written} `), text),
       query)
     const runs = runsOf(expandedQuery.replace(asksForLimit, ' 限值 ').replace(questionWords, ' '))
-    const wantsLimit = runs.includes('限值')
+    const wantsLimit = runs.includes('限值') || namesPlantAndPollutant(runs.join(' '))
     const terms = [...new Set(runs.flatMap(pairsOf))]
     if (!terms.length) return { hits: [], how: 'whole', absent: [], words: [] }
     const resemblances = wantsLimit ? [] : resembleCauses(runsOf(query.replace(questionWords, ' ')).flatMap(pairsOf))
@@ -192,7 +212,7 @@ export function searchOf(texts: readonly Statute[], isInForce: (text: Statute) =
     const partly = !scored.some(each => each.fits)
     const hits = scored.filter(each => partly || each.fits).sort((one, other) => other.score - one.score).map(each => each.hit)
     const ordered = wantsLimit && !answers.size ? putTablesFirst(inForceFirst(hits), query) : inForceFirst(hits)
-    return { hits: ordered, how: partly ? 'partly' : 'whole', absent, words: terms }
+    return { hits: putBindingFirst(ordered, query, allEntries), how: partly ? 'partly' : 'whole', absent, words: terms }
   }
 
   return (query: string): Found => {

@@ -53,7 +53,7 @@ async function remove(board: Board) {
       <ArrangeBoard v-if="isArranging" :board="data" @done="isArranging = false" @remove="remove(data)" />
       <template v-else>
         <header class="head">
-          <h1>{{ plainText(data.title) }}</h1>
+          <h1>{{ plainText(data.title) }}</h1><slot />
           <PeriodPicker v-if="hasQuestions" v-model="days" />
           <span class="hint end">{{ divisions.chosenName }} · {{ data.mine ? '我的看板' : data.ownerName ? `${plainText(data.ownerName)}的看板` : '内置模板' }}</span>
           <el-button v-if="!isHome" text @click="perform(() => boards.chooseHome(id === 'overview' ? '' : id), '今日总览改为该看板')">设为我的总览</el-button>
@@ -66,7 +66,7 @@ async function remove(board: Board) {
           <el-button v-if="data.mine" type="primary" @click="isArranging = true">编排</el-button>
           <el-button v-else text @click="copy(data)">复制到我的看板</el-button>
         </header>
-        <p v-if="caveat" class="hint caveat">{{ caveat }}</p>
+        <details v-if="caveat" class="hint caveat"><summary>部分时段数据不全，查看说明</summary>{{ caveat }}</details>
         <div v-if="data.pieces.length" class="board">
           <BoardPiece v-for="(piece, at) in data.pieces" :key="`${data.version}-${at}`" :piece="piece" :days="days"
             @caveat="(title: string, note: string) => { caveats[at] = { title, note } }" />
