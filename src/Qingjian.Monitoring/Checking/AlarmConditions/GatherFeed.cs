@@ -1,4 +1,3 @@
-using Qingjian.Hj212;
 using Qingjian.Judgement;
 using Qingjian.Judgement.AlarmConditions;
 using Qingjian.Judgement.Limits;
@@ -81,7 +80,7 @@ internal sealed class GatherFeed(StoredReadings readings, IStations stations, Ru
             Values = values.ToDictionary(each => each.Key, each => (IReadOnlyList<AlarmReading>)[.. each.Value.Values]),
             Came = arrivals.ToDictionary(each => each.Key, each => (IReadOnlyList<DateTime>)[.. each.Value]),
             SilentAt = (since, minutes) => BeijingTime.ClockOf(ours.AddUptime(BeijingTime.InstantOf(since), TimeSpan.FromMinutes(minutes))),
-            NameOf = code => Pollutants.Find(code)?.NameZh ?? code,
+            NameOf = code => FactorNames.Find(code) ?? code,
             UnitOf = code => FormatUnit(UnitOf(duties(DateOnly.FromDateTime(now)), code)),
             LimitOf = (factor, measure, day) =>
             {

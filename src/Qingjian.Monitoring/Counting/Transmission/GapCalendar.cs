@@ -139,7 +139,7 @@ internal static class GapCalendar
             outlet.EnterpriseName,
             gather.ListStations(outletId, end) is [var station, ..] ? station.MonitorId : null,
             first,
-            [.. codes.Select(code => new FactorChoice(code, Hj212.Pollutants.NameOf(code) ?? code))],
+            [.. codes.Select(code => new FactorChoice(code, FactorNames.Find(code) ?? code))],
             days,
             [.. DueCell.All.OrderBy(cell => cell.State).ThenBy(cell => cell.Letter).Select(cell => new Word(cell.Letter.ToString(), cell.State, cell.Word))]
         );
@@ -182,7 +182,7 @@ internal static class GapCalendar
                 var (reading, value) = hourReadings.Select(reading => (reading, Value: reading.Find(each.Key))).FirstOrDefault(pair => pair.Value is not null);
                 return new HourCell(
                     each.Key,
-                    Hj212.Pollutants.NameOf(each.Key) ?? each.Key,
+                    FactorNames.Find(each.Key) ?? each.Key,
                     cell.State,
                     cell.Word,
                     value?.Value,

@@ -130,7 +130,7 @@ internal static class ListGaps
                         BeijingTime.InstantOf(gap.From),
                         BeijingTime.InstantOf(gap.From.AddHours(gap.Hours)),
                         gap.Hours,
-                        [.. gap.Factors.Select(code => Hj212.Pollutants.NameOf(code) ?? code)],
+                        [.. gap.Factors.Select(code => FactorNames.Find(code) ?? code)],
                         gap.TooLate,
                         cause.Code,
                         cause.Text

@@ -17,14 +17,14 @@ internal sealed class SourceRules(ILawInForce law) : ISourceRules
         .. Pollutants
             .All.Where(p => p.Code.Length > 0 && !p.Code.EndsWith("xx", StringComparison.Ordinal))
             .DistinctBy(p => p.Code)
-            .Select(p => new KnownFactor(p.Code, p.NameZh, MediumOf(p.Medium), p.Unit == "degC" ? "℃" : p.Unit, p.Decimals ?? 2)),
+            .Select(p => new KnownFactor(p.Code, FactorNames.Of(p), MediumOf(p.Medium), p.Unit == "degC" ? "℃" : p.Unit, p.Decimals ?? 2)),
     ];
 
     public IReadOnlyList<KnownFactor> Factors => factors;
 
     public KnownFactor? FindFactor(string code) =>
         Pollutants.Find(code) is { } found
-            ? new(code, found.NameZh, MediumOf(found.Medium), found.Unit == "degC" ? "℃" : found.Unit, found.Decimals ?? 2)
+            ? new(code, FactorNames.Of(found), MediumOf(found.Medium), found.Unit == "degC" ? "℃" : found.Unit, found.Decimals ?? 2)
             : null;
 
     // A logger's 铜 is the factor of that name, so another name that HJ 212 gives to a factor of its own is left out.
