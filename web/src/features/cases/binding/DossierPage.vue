@@ -52,7 +52,7 @@ useLive('cases', () => void load.reload())
                     </div>
                   </td>
                   <td class="hint">{{ item.number ?? plainText(item.by) }}</td>
-                  <td class="short hint">{{ dayText(item.day) }}</td>
+                  <td class="unbroken hint">{{ dayText(item.day) }}</td>
                 </tr>
               </template>
             </tbody>
@@ -63,13 +63,13 @@ useLive('cases', () => void load.reload())
           <h2 class="gap-below">办案经过与存证日志核对</h2>
           <p class="finding gap-below" :class="{ broken: !file.whole }" role="status">{{ file.finding }}</p>
           <table class="ruled">
-            <thead><tr><th scope="col">时间</th><th scope="col">步骤</th><th scope="col" class="short">日志序号</th><th scope="col">核对</th></tr></thead>
+            <thead><tr><th scope="col">时间</th><th scope="col">步骤</th><th scope="col" class="unbroken">日志序号</th><th scope="col">核对</th></tr></thead>
             <tbody>
               <tr v-for="step in file.steps" :key="step.id">
-                <td class="short hint">{{ shortText(step.at) }}</td>
+                <td class="unbroken hint">{{ shortText(step.at) }}</td>
                 <td>{{ plainText(step.title) }} <span class="hint">{{ plainText(step.personName) }}</span></td>
                 <td>{{ step.logIndex ?? '尚无' }}</td>
-                <td class="short"><StateTag v-bind="words.StepProof[step.proof]" /></td>
+                <td class="unbroken"><StateTag v-bind="words.StepProof[step.proof]" /></td>
               </tr>
             </tbody>
           </table>
@@ -85,7 +85,6 @@ h2 small { color: var(--ink-2); font-size: 13px; font-weight: 400; }
 .halves { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: var(--gap-3); align-items: start; }
 th, td { overflow-wrap: anywhere; }
 tbody th { background: #f3f6f4; } .side th { background: #fdf6e3; }
-.short { white-space: nowrap; }
 .broken { color: var(--overdue-text); font-weight: 600; }
 @media (max-width: 1100px) { .halves { grid-template-columns: minmax(0, 1fr); } }
 </style>

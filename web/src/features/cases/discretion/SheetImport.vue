@@ -143,6 +143,5 @@ const listedLines = computed(() => lines.value?.filter(line => !fateFilter.value
 .bounds { display: flex; gap: var(--gap-2); align-items: center; white-space: nowrap; } .sheets .bounds :deep(.el-input-number) { width: 72px; }
 ul { max-height: 72vh; margin: 0; padding: 0; overflow: auto; list-style: none; font-size: 13px; }
 li { padding: var(--gap-2) 0; border-top: 1px solid var(--line); overflow-wrap: anywhere; } li b { margin-right: var(--gap-2); }
-.fault { color: var(--overdue-text); }
 @media (max-width: 1100px) { .sheets { grid-template-columns: minmax(0, 1fr); } }
 </style>

@@ -47,5 +47,4 @@ defineEmits<{ act: [next: NextAction, id: string] }>()
 <style scoped>
 th { white-space: nowrap; }
 td { overflow-wrap: anywhere; }
-.fault { color: var(--overdue-text); }
 </style>

@@ -33,7 +33,7 @@ const rules = computed(() => sheet.data.value?.rules.map(rule => `${rule.title}�
         ['评估人', `${one.concludedByName}，${shortText(one.concludedAt)}`], ['依据', rules]]">
       <template #default="{ thing }">
         <h3>评估结论</h3>
-        <p class="conclusion">{{ plainText(thing.conclusion) }}</p>
+        <p class="written">{{ plainText(thing.conclusion) }}</p>
         <h3>改进事项</h3>
         <p v-if="items.data.value?.length === 0" class="hint">尚未交办。每个薄弱环节指定一位责任人，并确定期限和衡量指标。</p>
         <p v-for="item in items.data.value" :key="item.id" class="item">
@@ -54,7 +54,6 @@ const rules = computed(() => sheet.data.value?.rules.map(rule => `${rule.title}�
 
 <style scoped>
 h3 { margin: var(--gap-4) 0 var(--gap-1); font-size: 14px; }
-.conclusion { white-space: pre-wrap; overflow-wrap: anywhere; }
 .item { display: flex; flex-wrap: wrap; gap: 0 var(--gap-3); padding: 3px 0; } .item a { flex: 1; }
 .files { margin-top: var(--gap-4); } .kept { margin: var(--gap-4) 0 var(--gap-2); } .kept .hint { font-weight: 400; }
 </style>

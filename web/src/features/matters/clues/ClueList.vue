@@ -4,7 +4,6 @@ import type { RowOf } from '@/api/served'
 import { useSession } from '@/frame/session'
 import ListPage from '@/ui/ListPage.vue'
 import { useLoad } from '@/ui/useLoad'
-import ClueCard from './ClueCard.vue'
 
 const session = useSession()
 const sources = useLoad(() => get('/api/clues/sources'))
@@ -14,7 +13,7 @@ const matterOf = ({ content, target }: RowOf<'/api/clues'>) => (content.startsWi
 
 <template>
   <ListPage name="clues" path="/api/clues" search-for="对象、编号、事项、督办单号" :initial="{ element: '', source: '' }"
-    :row-path="row => `/clues/${row.id}`" :row-title="row => row.number"
+    :row-path="row => `/clues/${row.id}`"
     :shows="['target', 'state', 'priority', 'content', 'filingDue', 'source', 'registeredAt', 'elementName', 'number']"
     :looks="{ target: { includes: ['county'] }, content: { text: matterOf }, source: { text: row => row.outer ?? row.source, includes: ['outer'] } }"
     :empty="{ title: '暂无线索', detail: '督办核实为超标、逾期未反馈时，系统会自动登记线索；其他来源的线索可点击“登记线索”。' }">
@@ -28,6 +27,5 @@ const matterOf = ({ content, target }: RowOf<'/api/clues'>) => (content.startsWi
       <el-button v-if="session.may('triageClues')" @click="$router.push('/clues/import')">导入上级交办</el-button>
       <el-button v-if="session.may('registerClues')" type="primary" @click="$router.push('/clues/new')">登记线索</el-button>
     </template>
-    <template #drawer="{ row, close }"><ClueCard :id="row.id" @leave="close" /></template>
   </ListPage>
 </template>

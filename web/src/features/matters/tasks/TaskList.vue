@@ -11,7 +11,6 @@ import ListPage from '@/ui/ListPage.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { DAY, plainText, toMillis } from '@/ui/format'
 import PlanCheck from './PlanCheck.vue'
-import TaskCard from './TaskCard.vue'
 import TaskFilters from './TaskFilters.vue'
 import TaskStages from './TaskStages.vue'
 import { priorities, taskStates } from './task'
@@ -60,7 +59,7 @@ const pages = [
 
 <template>
   <ListPage ref="list" dense name="tasks" path="/api/tasks" search-for="企业、事由、编号" :row-path="row => `/tasks/${row.id}`"
-    :row-title="row => row.number" :states="states" :shows="shownColumns" :looks="looks"
+    :states="states" :shows="shownColumns" :looks="looks"
     :behind="['mine', 'late', 'out', 'notDue', 'ownLevel']"
     :empty="{ title: '暂无任务', detail: '任务来自线索、举报、双随机抽查和专项行动，或由负责派发的人员新建，交两名持证执法人员办理。' }">
     <template #filters="{ filter }"><TaskFilters :filter="filter" @set="conditions => Object.assign(filter, conditions)" /></template>
@@ -99,7 +98,6 @@ const pages = [
       <span :class="{ wrong: row.found }">{{ row.found && row.wrong ? plainText(row.wrong) : resultOf(row) }}</span>
     </template>
     <template #cell-priority="{ row }"><StateTag v-bind="priorities[row.priority]" /><StateTag v-if="row.alert" word="战时" tone="bad" /></template>
-    <template #drawer="{ row, close }"><TaskCard :id="row.id" @leave="close" /></template>
   </ListPage>
 </template>
 

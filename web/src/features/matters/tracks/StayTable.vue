@@ -7,7 +7,7 @@ import { fenceText, metresText, type Fence, type OutingView, type PersonTrack } 
 defineProps<{ times: OutingView['times'], tracks: readonly PersonTrack[], fence?: Fence | null }>()
 
 function describeStay(from: string, to: string | null) {
-  if (!to) return '未结束'
+  if (!to) return '未登记离开'
   return toMillis(to) < toMillis(from) ? '离开早于到达' : `${Math.round((toMillis(to) - toMillis(from)) / 60_000)} 分钟`
 }
 

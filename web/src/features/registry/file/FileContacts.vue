@@ -35,7 +35,7 @@ const revealPhone = (line: Line) => async (why: string) => (line.key === props.s
     <dl>
       <template v-for="(line, at) in lines" :key="at">
         <dt>{{ line.role }}</dt><dd><b>{{ plainText(line.name) || '未登记' }}</b></dd>
-        <dd class="phone">
+        <dd class="unbroken">
           <PhoneNumber v-model:reason="reason" :phone="line.phone" :show="revealPhone(line)" />
         </dd>
       </template>
@@ -45,5 +45,4 @@ const revealPhone = (line: Line) => async (why: string) => (line.key === props.s
 
 <style scoped>
 dl { display: grid; grid-template-columns: 92px minmax(0, 1fr) auto; gap: 9px var(--gap-2); }
-.phone { white-space: nowrap; }
 </style>
