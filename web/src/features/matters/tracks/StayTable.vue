@@ -6,8 +6,8 @@ import { fenceText, metresText, type Fence, type OutingView, type PersonTrack } 
 /** Arrival, departure and length of stay as people recorded them, beside the values derived from the tracks. */
 defineProps<{ times: OutingView['times'], tracks: readonly PersonTrack[], fence?: Fence | null }>()
 
-function describeStay(from: string, to: string | null) {
-  if (!to) return '未登记离开'
+function describeStay(from: string, to: string | null, withoutEnd: string) {
+  if (!to) return withoutEnd
   return toMillis(to) < toMillis(from) ? '离开早于到达' : `${Math.round((toMillis(to) - toMillis(from)) / 60_000)} 分钟`
 }
 
@@ -25,12 +25,12 @@ function summariseTrack({ name, metres, track: { gaps, doubted } }: PersonTrack)
       <tr>
         <th scope="row">登记</th>
         <td><DateTimeText :value="times.arrivedAt" none="未登记" /></td><td><DateTimeText :value="times.leftAt" none="未登记" /></td>
-        <td>{{ times.arrivedAt ? describeStay(times.arrivedAt, times.leftAt) : '未到达' }}</td>
+        <td>{{ times.arrivedAt ? describeStay(times.arrivedAt, times.leftAt, '未登记离开') : '未到达' }}</td>
       </tr>
       <tr v-if="times.recordFrom">
         <th scope="row">笔录</th>
         <td><DateTimeText :value="times.recordFrom" /></td><td><DateTimeText :value="times.recordTo" none="未填写" /></td>
-        <td>{{ describeStay(times.recordFrom, times.recordTo) }}</td>
+        <td>{{ describeStay(times.recordFrom, times.recordTo, '未结束') }}</td>
       </tr>
       <tr v-for="his in tracks" :key="his.personId">
         <th scope="row">{{ plainText(his.name) }}的轨迹</th>
