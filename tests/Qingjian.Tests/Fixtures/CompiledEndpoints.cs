@@ -2,12 +2,13 @@ using Microsoft.AspNetCore.Http.Json;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
+using Qingjian.Host;
 using Qingjian.Host.Interface;
 
 namespace Qingjian.Tests.Fixtures;
 
-/// <summary>The endpoints of the first host, lent to all later ones. Compiling some four hundred handlers takes more than a second of processor, and what
-/// comes out holds nothing of its host: services and settings of a request are those of the host that got it.</summary>
+/// <summary>One set of endpoints, lent to all hosts, because compiling the handlers takes seconds of processor. Services and settings of a request are those
+/// of the host that got it.</summary>
 internal static class CompiledEndpoints
 {
     private static readonly Lock Gate = new();
@@ -18,11 +19,15 @@ internal static class CompiledEndpoints
     public static EndpointDataSource Share(IEndpointRouteBuilder host)
     {
         lock (Gate)
-            compiled ??= new DefaultEndpointDataSource([.. host.DataSources.SelectMany(source => source.Endpoints)]);
+            compiled ??= new DefaultEndpointDataSource([.. BuildLender().DataSources.SelectMany(source => source.Endpoints)]);
         host.DataSources.Clear();
         host.DataSources.Add(compiled);
         return compiled;
     }
+
+    // It is never started and never disposed of: a handler is compiled at its first call, and asks it which parameters are services.
+    private static IEndpointRouteBuilder BuildLender() =>
+        CompositionRoot.Build([$"--Storage:Folder={Path.Combine(AppContext.BaseDirectory, "no-data")}"], builder => builder.Services.AddSingleton(Json));
 
     /// <summary>Their descriptions, each made by the host that is asked for it first.</summary>
     public static CachedDocument Description { get; } = new();
