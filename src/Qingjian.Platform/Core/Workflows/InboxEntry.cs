@@ -1,3 +1,4 @@
+using System.Linq.Expressions;
 using Qingjian.Platform.Core.Access;
 using Qingjian.Platform.Core.Storage;
 
@@ -155,6 +156,11 @@ internal sealed class TurnRow : IRevealsTask
 
     /// <summary>Whether the time of the step is over, so that a later entry names the next step.</summary>
     public bool HasLapsed(DateTimeOffset now) => ShowsUntil <= now;
+
+    /// <summary>The entries whose step can be taken at an instant. Officers can take up a drawn visit before its day, although their inbox then has only one
+    /// line for the whole draw.</summary>
+    internal static Expression<Func<TurnRow, bool>> CanBeTakenAt(DateTimeOffset now) =>
+        row => row.ShowsFrom == null || row.ShowsFrom <= now || row.Duty == Permission.HandleTasks;
 
     /// <summary>The texts that say what the entity is about, followed by those that say where it came from.</summary>
     public string?[] GetSearchTexts() => [Title, Matter, FromWhom, Tag, Kind];

@@ -67,7 +67,7 @@ internal sealed class NextSteps(PlatformDb db, StoredInbox inbox, IEnumerable<En
     {
         var now = db.Now;
         var entries = (await LoadEntries(ids, ct)).OrderBy(row => row.Ordinal).ThenBy(row => row.ObjectId, StringComparer.Ordinal).ToList();
-        var current = entries.FindAll(row => !(row.ShowsFrom > now) && !row.HasLapsed(now));
+        var current = entries.Where(TurnRow.CanBeTakenAt(now).CompileFor(entries.Count)).Where(row => !row.HasLapsed(now)).ToList();
         Dictionary<string, TurnRow> own = [],
             others = [];
         foreach (var id in ids)

@@ -105,7 +105,8 @@ internal sealed class StoredInbox(PlatformDb db, CachedInbox cache)
     /// <summary>The caller's 待办 for entities of a type, without the optional steps and those that usually fall to another post.</summary>
     public async Task<List<TurnRow>> ListOwn(string type, CancellationToken ct)
     {
-        var rows = await db.LoadUnrecorded(QueryOpen().Where(row => row.Box == InboxBox.Todo && row.ObjectType == type), ct);
+        var own = QueryAddressed().Where(TurnRow.CanBeTakenAt(db.Now)).Where(row => row.Box == InboxBox.Todo && row.ObjectType == type);
+        var rows = await db.LoadUnrecorded(own, ct);
         return rows.FindAll(row => !row.IsOptional && !FallsToAnotherPost(row, db.Caller));
     }
 

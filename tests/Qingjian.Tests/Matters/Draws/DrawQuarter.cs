@@ -123,6 +123,12 @@ internal sealed class DrawQuarter(HostFixture host)
             (await client.Box("todo")).Count(id => id.StartsWith(Id, StringComparison.Ordinal)).ShouldBeLessThanOrEqualTo(1);
             foreach (var row in (await client.Read("/api/inbox?box=todo&kind=抽查")).GetProperty("items").EnumerateArray())
                 row.Text("title").ShouldContain($"：{(await client.Read($"/api{row.Text("path")}")).GetProperty("total")}家");
+            var toAccept = await client.Read("/api/tasks?state=dispatched&mine=true&cells=true");
+            toAccept.GetProperty("cells").EnumerateArray().ShouldAllBe(row => row.GetProperty("next").GetProperty("mine").GetBoolean());
+            (await client.Read("/api/tasks?state=dispatched&waitsForMe=true"))
+                .GetProperty("total")
+                .GetInt32()
+                .ShouldBe(toAccept.GetProperty("total").GetInt32());
             await OnMany(client, "accept", "state=dispatched&mine=true");
         }
     }
