@@ -88,7 +88,7 @@ internal sealed class Scales(MattersDb db, Rulebook book, CaseLaw law, GatherKno
         // An example table is not binding, so any example may be tried, but none may replace a binding table.
         return tables.All(table => table.ExampleOnly) && book.Discretion(id, db.Today) is { ExampleOnly: true } example
             ? FitToLaw(example, violation)
-            : Refusal.OfField("no-table", "tableId", "未找到适用于本案的该裁量表，请刷新后重新选择。");
+            : Refusal.OfField("no-table", "tableId", "所选裁量表不存在或不适用于本案，请刷新后重新选择。");
     }
 
     public Task<IReadOnlyList<Known>> ListKnownFacts(Case caseFile, Violation violation, bool fromAct, CancellationToken ct) =>

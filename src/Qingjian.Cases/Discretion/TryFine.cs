@@ -63,6 +63,9 @@ internal static class TryFine
         trial = trial with { TableId = table.Rule.Id, ExampleOnly = table.ExampleOnly, Factors = table.Factors };
         if (baseName is not null && counted is null)
             return trial with { Said = $"请填写{baseName}。" };
+        // A case counts what it has not found out as the lightest grade. Here that could contradict the cause that was chosen.
+        if (table.Factors.Where(factor => factor.Required && request.Choices.GetValueOrDefault(factor.Id) is null).ToList() is [_, ..] open)
+            return trial with { Said = $"请选择：{string.Join('、', open.Select(factor => factor.Name))}。" };
         var choices = request
             .Choices.Where(each => each.Value is not null && table.Factors.Any(factor => factor.Id == each.Key))
             .Select(each => new AssessFine.Choice(each.Key, each.Value!, []));

@@ -18,7 +18,7 @@ internal sealed class PaperTrust(Rulebook book, CaseLaw law, IRuleConfirmations 
             ),
             new("rule-unconfirmed", "待核对原文或默认设定的规则已经法制人员确认", "", async it =>
                 await ListUnconfirmed(it, ct) is [_, ..] missing
-                    ? $"本文书依据的规则{string.Join("、", missing.Select(rule => $"“{rule.Title}”（{rule.Document}）"))}待核对原文或属于默认设定，尚未经法制人员确认，不能制作文书。请法制审核人员在“法规和规则”中确认。"
+                    ? $"本文书依据的规则{string.Join("、", missing.Select(rule => $"“{rule.Title}”（{rule.Document}）"))}尚未经法制人员确认（未核对原文或为系统默认值），暂不能制作文书。请法制审核人员在“法规和规则”中确认。"
                     : null
             ),
         ];

@@ -89,9 +89,9 @@ internal class ServePaper(CaseServices services, Rulebook book, FileStore files)
         [
             .. WaysOfService.Rules.Select(rule => rule.For<CaseRequest<Request>>(it => (it.Work, it.Work.Sheet, it.Request))),
             .. DecisionSeal.Rules.Select(rule => rule.For<CaseRequest<Request>>(it => (it.Work, it.Request)).When(it => it.Work.Sheet.IsDecision())),
-            new("received-day", "收到日期在文书日期之后，不晚于今天", "", it =>
+            new("received-day", "收到日期不早于文书日期，不晚于今天", "", it =>
                 it.Work.Sheet is var paper && (it.Request.ReceivedOn < paper.PrintedOn || it.Request.ReceivedOn > it.Today)
-                    ? $"收到日期应在文书日期（{BeijingTime.InChinese(paper.PrintedOn)}）之后、今天之前。"
+                    ? $"收到日期不得早于文书日期（{BeijingTime.InChinese(paper.PrintedOn)}），不得晚于今天。"
                     : null
             )
             {

@@ -15,7 +15,7 @@ internal static class CheckData
         if (state.RanAt.Count == 0)
             throw new DataFolderException($"数据目录 {Path.GetFullPath(database.Folder)} 里没有数据。请用 --Storage:Folder 指出要核验的目录。");
         if (state.Waiting.Count + state.Foreign.Count > 0)
-            throw new UnfitStoreException("数据是另一个版本的格式。请用那个版本核验，或者先用这个版本启动一次。");
+            throw new UnfitStoreException("数据是另一个版本的格式。请使用与数据对应的版本核验，或先用当前版本启动一次系统。");
         if (await RestoreMark.IsPending(database, CancellationToken.None))
             database.Restored.MakeReadOnly();
         await app.Services.LoadStoredSettings(CancellationToken.None);

@@ -33,7 +33,7 @@ internal static class MakeBackup
                     options.Key is { Length: > 0 } key ? $"备份已加密，恢复时要用 {key}，它不在备份里。"
                     : options.CurrentKey() is not null
                         ? $"备份已加密，恢复时要用另行保管的备份密钥{(options.KeyNumber is { } number ? $"（编号 {number}）" : "")}。"
-                    : "其中有存证和密封用的密钥，请像密钥一样保管。"
+                    : "备份中含有存证和加密所用的密钥，请按密钥管理要求妥善保管。"
                 )
         );
         if (database.Shared)

@@ -13,7 +13,7 @@ internal static class SendDrawn
     /// <param name="Most">Stops after so many tasks, for a page that shows progress.</param>
     internal sealed record Request(
         [FormField("开始检查的日期", DaysAhead = 365, Code = "visit-past")] DateOnly VisitOn,
-        [FormField("每人每天最多检查家数", Optional = true, Hint = "不填则按期限计算最少家数。")] int? PerDay = null,
+        [FormField("每人每天最多检查家数", Optional = true, Hint = "如不填写，系统按期限自动计算每天需检查的家数。")] int? PerDay = null,
         bool Spread = false,
         int? Most = null
     );

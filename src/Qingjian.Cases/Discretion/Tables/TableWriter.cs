@@ -63,7 +63,7 @@ internal static class TableWriter
                 "如“向下取整到百元”“四舍五入到千元”“向上取整到万元”，可到元、十元、百元、千元、万元。在从重、从轻之后取整，不超出法定幅度。不填时精确到元。",
             ],
             [HeavierMost, table.HeavierMost, "占法定最高额；超过的须集体讨论。"],
-            [LighterMost, table.LighterMost, "占法定最高额；不低于法定最低额。"],
+            [LighterMost, table.LighterMost, "按法定最高罚款额的比例填写；从轻后的罚款不得低于法定最低额。"],
             [MitigatedMost, table.MitigatedMost, "占法定最低额。"],
             [LookBack, WordOf(LookBacks, table.LooksBackFromAct), "违法次数和投诉向前追溯的起点：发现之日，或违法行为之日。"],
         ];

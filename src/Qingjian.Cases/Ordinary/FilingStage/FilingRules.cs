@@ -11,7 +11,7 @@ internal static class FilingRules
         "filing-conditions",
         "有初步证据，依法应当或可以处罚，属于本机关管辖，未超过追责期限",
         "生态环境行政处罚办法第十九条",
-        it => DescribeMissing(it) is { Length: > 0 } missing ? $"立案须同时具备四项条件，尚缺：{missing}。不具备的应当不予立案。" : null
+        it => DescribeMissing(it) is { Length: > 0 } missing ? $"立案须同时具备四项条件，尚缺：{missing}。条件不全时，应当不予立案。" : null
     )
     {
         Field = "conditions",

@@ -45,7 +45,7 @@ internal sealed record LawComparison(IReadOnlyList<LawCandidate> Options, string
     /// <summary>Why a fine is more than the lighter law allows, or null.</summary>
     public string? CheckCeiling(Money? fine) =>
         fine > Ceiling
-            ? (Ceiling == Money.Zero ? Said : $"罚款{fine}元高于较轻的{Other!.PenaltyLaw}所允许的数额。它规定的最高额 {Ceiling?.InFigures()} 元。")
+            ? (Ceiling == Money.Zero ? Said : $"罚款{fine}元超过了处罚较轻的{Other!.PenaltyLaw}规定的上限。它规定的最高额 {Ceiling?.InFigures()} 元。")
                 + $"新旧法不同时，罚款不得重于较轻的一方（{OldOrLighter.Rule}）。请在调查阶段改选较轻的依据，或者在其幅度内重新裁量。"
             : null;
 }

@@ -22,7 +22,7 @@ internal sealed class RecordHearing(CaseServices services) : CaseAction<RecordHe
         public bool PartyLeft { get; init; }
 
         /// <inheritdoc cref="HearingRecord.RefusalToSign"/>
-        [FormField("当事人拒绝签字的情况", Optional = true, Hint = "当事人或代理人核对后拒绝签字、盖章时填写，作为主持人的注明写入笔录。")]
+        [FormField("当事人拒绝签字的情况", Optional = true, Hint = "当事人或代理人核对后拒绝签字、盖章时，由主持人在此注明情况，并记入笔录。")]
         public string? RefusalToSign { get; init; }
     }
 

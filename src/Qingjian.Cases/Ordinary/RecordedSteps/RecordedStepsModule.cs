@@ -31,7 +31,7 @@ internal static class RecordedStepsModule
             .AddScoped<StepAnswerRules>()
             .AddScoped<StepPapers>()
             .AddTrack<RecordedStep, StepServed>(Table)
-            .Corrects<RecordedStep>(it => it.NotCorrected("如登记有误，请负责人不予批准或撤销后重新办理。").WithdrawnBy("refuse", "revoke"));
+            .Corrects<RecordedStep>(it => it.NotCorrected("如登记有误，请由负责人作出不予批准或撤销的处理，再重新登记。").WithdrawnBy("refuse", "revoke"));
 
     public static void AddCaseActions(StateMachine<Case, CaseState> stateMachine)
     {

@@ -100,7 +100,7 @@ internal sealed partial class AnswerCheck
         return Find(mention, words)
             ?? DescribeMissing(
                 mention,
-                words.Count == 0 ? "所引条文未通过核对，此处也无法核对。" : $"{string.Join('、', words.Select(each => each.Label))}中无此表述。"
+                words.Count == 0 ? "所引条文未通过核对，因此无法核对该处表述。" : $"{string.Join('、', words.Select(each => each.Label))}中无此表述。"
             );
     }
 

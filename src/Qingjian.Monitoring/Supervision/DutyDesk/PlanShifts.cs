@@ -42,7 +42,7 @@ internal static class PlanShifts
             return Refusal.OfField("roster-people", "people", "值班人员不足一个班次的人数。");
         if (people.DistinctBy(person => person.PersonId).Count() != people.Count)
             return Refusal.OfField("roster-people", "people", "值班人员有重复，请核对。");
-        if (turns.Count > 1 && people.Count < 2 * perShift)
+        if ((turns.Count > 1 || to > from) && people.Count < 2 * perShift)
             return Refusal.OfField("roster-rest", "people", $"连续两班不能是同一人，至少需{2 * perShift}人轮换。");
 
         var planned = new List<Planned>();

@@ -57,7 +57,7 @@ public static class PostgresLock
     private static UnfitStoreException LockHeldError(Holder holder) =>
         new(
             $"另一个清鉴正在写该 PostgreSQL 数据库（{holder}）。请先停止它。"
-                + $"如果其机器已经断电或断网，请在数据库中执行 SELECT pg_terminate_backend({holder.Pid}); 再启动。"
+                + $"如该服务器已断电或断网，请先在数据库中执行 SELECT pg_terminate_backend({holder.Pid}); 再启动本系统。"
         );
 
     private static Holder? FindHolder(NpgsqlConnection connection, long[] keys)

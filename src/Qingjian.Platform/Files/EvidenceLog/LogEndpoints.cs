@@ -57,7 +57,7 @@ internal static class LogEndpoints
     {
         head = null;
         if (tree is not (null or "sha256" or "sm3"))
-            return Refusal.Of("log-tree", "未找到该树；可用 sha256，启用后还可用 sm3。");
+            return Refusal.Of("log-tree", "校验算法有误，请使用 sha256；启用国密算法后也可使用 sm3。");
         var log = evidenceLog.Current;
         head = log?.Trees.Contains(tree ?? "sha256") == true ? log.Head(tree) : null;
         return head is null ? Refusal.Of("log-closed", "存证日志暂时不可用，请稍后再试。").WithStatus(StatusCodes.Status503ServiceUnavailable) : null;

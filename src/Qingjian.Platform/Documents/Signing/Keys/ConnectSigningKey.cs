@@ -73,7 +73,7 @@ internal static class ConnectSigningKey
         if (FormFields.Validate(request) is { } fault)
             return fault;
         if (request.Kind != row.Kind || request.Kind is not (SigningKeyKind.Device or SigningKeyKind.Service))
-            return Refusal.Of("key-kind", "只有签名设备和签章服务需要连接，保管方式也不能更改。请另外添加一把密钥。");
+            return Refusal.Of("key-kind", "保管方式无法更改；仅签名设备和签章服务可设置连接。请另外添加一把密钥。");
         if (!CertificateFiles.Read(request.Files, password: null).Try(out var files, out var why))
             return why;
         var (current, offered, secret) = (row.Certificate(), files.Certificates, request.Secret.Trim());

@@ -24,7 +24,7 @@ internal static class SignInFromOutside
         outside
             .MapGet("/start", Start)
             .Open()
-            .LimitPerHour(StartsAnHour, "该网络一小时内发起的登录过多，请稍后再试，或用账号和密码登录。")
+            .LimitPerHour(StartsAnHour, "当前网络一小时内登录次数过多，请稍后再试，或改用账号和密码登录。")
             .ExcludeFromDescription();
         outside.MapPost("/", Handle).Open().WithSummary("完成统一身份认证登录");
     }

@@ -35,6 +35,16 @@ public sealed class PlanShiftsTests
     }
 
     [Fact]
+    public void One_person_may_stand_one_whole_day_but_not_two()
+    {
+        var day = new DateOnly(2026, 11, 18);
+        PlanShifts.ShiftPattern[] wholeDay = [new("全天", new(8, 0), 24)];
+        PlanShifts.Plan(day, day, wholeDay, People(1), 1).Try(out _, out _).ShouldBeTrue();
+        PlanShifts.Plan(day, day.AddDays(1), wholeDay, People(1), 1).Try(out _, out var why).ShouldBeFalse();
+        why.Code.ShouldBe("roster-rest");
+    }
+
+    [Fact]
     public void Nobody_stands_two_turns_running_and_no_hour_is_empty_or_double() =>
         Prop.ForAll(Gen.Choose(1, 92).Zip(Gen.Choose(1, 3)).Zip(Gen.Choose(0, 9)).ToArbitrary(), drawn =>
             {

@@ -32,7 +32,7 @@ const choose = (choice: { tier?: string, tableId?: string }) => Object.assign(as
           <el-select :model-value="data.tableId" :options="data.tables" @change="tableId => choose({ tableId })" />
         </el-form-item>
         <el-form-item v-for="factor in data.factors" :key="factor.id" :label="factor.name">
-          <el-select v-model="asked.choices[factor.id]" clearable placeholder="未查明，按最轻档计" :options="gradesOf(factor)" />
+          <el-select v-model="asked.choices[factor.id]" clearable :placeholder="factor.required ? '请选择' : '不涉及'" :options="gradesOf(factor)" />
         </el-form-item>
         <el-form-item v-if="data.tableId" label="从重、从轻、减轻"><el-select v-model="asked.adjustment" :options="optionsOf(adjustments)" /></el-form-item>
         <el-form-item v-if="asked.adjustment !== 'none'" :label="`调整幅度（占法定${asked.adjustment === 'mitigated' ? '最低' : '最高'}额的百分比）`">

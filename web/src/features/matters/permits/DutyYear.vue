@@ -23,9 +23,9 @@ const isOnScale = (day: string) => percentOf(day) > 0 && percentOf(day) < 100
 const daysTo = (day: string) => Math.round((toMillis(`${day}T00:00:00+08:00`) - toMillis(`${props.permit.today}T00:00:00+08:00`)) / DAY)
 
 const exceededWeeks = useLoad(async () => {
-  const years = session.may('readVerdicts') ? [...new Set([firstMonth.value, firstMonth.value + BEFORE].map(month => Math.floor(month / 12)))] : []
-  const weeks = await Promise.all(years.map(year => get('/api/verdicts/weeks', { enterpriseId: props.permit.id, year })))
-  return weeks.flat().filter(week => week.exceeded > 0 && isOnScale(week.from))
+  const from = `${Math.floor(firstMonth.value / 12)}-${String(firstMonth.value % 12 + 1).padStart(2, '0')}-01`
+  const weeks = session.may('readVerdicts') ? await get('/api/verdicts/weeks', { enterpriseId: props.permit.id, from }) : []
+  return weeks.filter(week => week.exceeded > 0)
 })
 
 const urgency = ['missed', 'doubted', 'soon', 'claimed', 'unknown', 'later', 'late', 'done', 'waived']
