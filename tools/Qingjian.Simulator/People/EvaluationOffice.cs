@@ -38,7 +38,7 @@ internal sealed class EvaluationOffice(Func<string, CancellationToken, Task<Pers
         var asked = new
         {
             title = $"{today.Year}年执法效能评估（演示）",
-            conclusion = "自动监控发现的超标已经下发督办，企业按期反馈的比例还不高，需要加强跟踪。",
+            conclusion = "督办单反馈情况需要持续跟踪，应建立每周通报制度。",
         };
         var path = await Once(lead, "api/evaluations", asked.title, asked, ct);
         var file = await lead.Get(path, ct);
@@ -48,8 +48,8 @@ internal sealed class EvaluationOffice(Func<string, CancellationToken, Task<Pers
         var item = new
         {
             version = file.GetProperty("version").GetInt64(),
-            title = "督办单按期反馈率偏低",
-            demand = "逐家提醒没有按期反馈的企业，每周通报一次。",
+            title = "督办单反馈情况的跟踪通报",
+            demand = "在反馈期限届满前逐家提醒企业，每周通报一次。",
             gauge = "orders.in-time-rate",
             ownerId = Id(owners.First(one => one.GetProperty("name").GetString() == "秦雪峰")),
             dueOn = today.AddDays(30),

@@ -256,7 +256,7 @@ defineExpose({ reload: load.reload, filter, state, rows })
   </ListSummary>
   <div v-else class="list-page print-whole" :class="{ few: hasFew }">
     <header class="head">
-      <ListHeading :title="heading" :has-steps="hasSteps" :pressing="pressingCounts"
+      <ListHeading :title="heading" :has-steps="hasSteps" :filtered="filtered" :pressing="pressingCounts"
         :counts="opening === UNFINISHED && !filtered && total ? counts : undefined" />
       <div class="actions no-print">
         <div class="tools">

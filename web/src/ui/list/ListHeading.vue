@@ -8,7 +8,7 @@ import { ownHeadings } from '@/frame/ownHeadings'
 import { useNow } from '../useNow'
 
 /** Names a list once. At the top of a page it also says what waits for the user, or else how much work remains. */
-const props = defineProps<{ title: string, hasSteps: boolean, pressing: string[], counts?: Readonly<Record<string, number>> | null }>()
+const props = defineProps<{ title: string, hasSteps: boolean, filtered: boolean, pressing: string[], counts?: Readonly<Record<string, number>> | null }>()
 
 const [route, inbox, now, { here }] = [useRoute(), useInbox(), useNow(), useMenu()]
 const root = ref<HTMLElement>()
@@ -17,7 +17,8 @@ const leadsPage = computed(() => ownHeadings.has(heading))
 onMounted(() => { if (root.value?.closest('.page-shell')?.querySelector('h1, h2, .card') === root.value?.firstElementChild) ownHeadings.add(heading) })
 onUnmounted(() => ownHeadings.delete(heading))
 
-const waiting = computed(() => (leadsPage.value && props.hasSteps ? waitingAt(route.path, inbox.todo) : []))
+// The inbox knows nothing of the filters, and the counts know nothing of the lists below this one.
+const waiting = computed(() => (leadsPage.value && props.hasSteps && !props.filtered ? waitingAt(route.path, inbox.todo) : []))
 const countOf = (items: readonly { id: string }[]) => new Set(items.map(item => item.id)).size
 const lateCount = computed(() => countOf(waiting.value.filter(item => isLate(item, now.value))))
 </script>
@@ -27,7 +28,7 @@ const lateCount = computed(() => countOf(waiting.value.filter(item => isLate(ite
     <RouterLink v-if="leadsPage && here.whole" :to="here.whole.path" class="whole no-print">{{ here.whole.title }} ›</RouterLink>
     <h1>{{ title }}</h1>
     <p v-if="waiting.length" class="no-print">{{ countOf(waiting) }} 件待您办理<em v-if="lateCount">，其中 {{ lateCount }} 件已逾期</em></p>
-    <p v-else-if="leadsPage && counts?.unfinished !== undefined" class="no-print remaining">
+    <p v-else-if="leadsPage && counts?.unfinished !== undefined && (counts.unfinished || !here.lists.length)" class="no-print remaining">
       {{ counts.unfinished ? `${counts.unfinished} 件未办结` : '均已办结' }}<em v-if="counts.lateStep">，其中 {{ counts.lateStep }} 件已逾期</em>
     </p>
     <p v-else-if="leadsPage && pressing.length" class="no-print pressing">{{ pressing.slice(0, 2).join('，') }}</p>

@@ -8,7 +8,7 @@ import LoadState from '@/ui/LoadState.vue'
 import { perform } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
 import { minuteText, plainText } from '@/ui/format'
-import { largeOf, stopsOf, whoOf } from './guide'
+import { largeOf, stopOnlyExceedances, stopsOf, whoOf } from './guide'
 import SampleSheet from './SampleSheet.vue'
 import StageBar from './StageBar.vue'
 import StepTable from './StepTable.vue'
@@ -49,7 +49,7 @@ const print = () => window.print()
     <template #default="{ data: guide }">
       <div class="guide">
         <header>
-          <h1 v-if="stops.length && stops.every(stop => stop.path === '/rules/needed')">
+          <h1 v-if="stopOnlyExceedances(stops)">
             <em>还差 {{ stops.length }} 项</em>，方可办理超标案件<small>；其他案件可办理</small>
           </h1>
           <h1 v-else-if="stops.length"><em>还差 {{ stops.length }} 项</em>，方可作出第一份处罚决定</h1>

@@ -2,7 +2,7 @@
 import { reactive } from 'vue'
 import { words } from '@/api/words'
 import { plainText } from '@/ui/format'
-import { whoOf, type Step } from './guide'
+import { stopOnlyExceedances, whoOf, type Step } from './guide'
 import { useOwnWork } from './useOwnWork'
 
 /** The setup steps, each with its status, its gaps and the person responsible. */
@@ -25,7 +25,7 @@ const readyPercent = (step: Step) => `${step.of ? Math.round(100 * step.ready / 
     <tbody>
       <tr v-for="(step, at) in steps" :key="step.step" :class="toneOf(step)">
         <th scope="row"><i aria-hidden="true">{{ at + 1 }}</i>{{ words.OpeningStep[step.step].word }}</th>
-        <td class="state">{{ words.OpeningState[step.state].word }}</td>
+        <td class="state">{{ stopOnlyExceedances(step.lacks.filter(lack => lack.stops)) ? '影响超标案件' : words.OpeningState[step.state].word }}</td>
         <td>
           <template v-for="lack in expandedSteps.has(step.step) ? step.lacks : step.lacks.slice(0, mostLacks)" :key="lack.title">
             <RouterLink v-if="lack.mine" :to="lack.path" class="lack" :title="lack.detail">{{ plainText(lack.title) }}</RouterLink>

@@ -12,6 +12,9 @@ export function stopsOf(guide: Guide): Stop[] {
     .sort((one, other) => one.step - other.step || stageIndex(one) - stageIndex(other))
 }
 
+/** Whether there are blocking gaps, and all of them block only cases about an exceedance. */
+export const stopOnlyExceedances = (stops: readonly { path: string }[]) => stops.length > 0 && stops.every(stop => stop.path === '/rules/needed')
+
 /** The gaps that block only cases with a hearing, a legal review or a 集体讨论. */
 export const largeOf = (guide: Guide): Stop[] =>
   guide.steps.flatMap((step, at) => step.lacks.filter(lack => lack.stopsLarge).map(lack => ({ ...lack, step: at + 1 })))

@@ -48,6 +48,7 @@ const rareStages = stages.filter(one => rareStates.includes(one.key))
 
 <template>
   <ListPage ref="list" name="cases" path="/api/cases" :states="tabs" :row-path="row => `/cases/${row.id}`" search-for="案由、当事人、文号、线索号"
+    :title="list && !list.filter.underway ? '案件' : undefined"
     :lead="({ counts, total }) => `共 ${total} 件${counts.lateStep ? `，其中 ${counts.lateStep} 件有逾期的待办事项` : ''}。期限近的案件排在前面。`"
     :shows="['party', 'cause', 'state', 'clockDue', 'number', 'officers', 'fine', 'filedOn', 'labels']" :many-forms="forms" :opens-on="{ underway: 'true' }"
     :looks="{

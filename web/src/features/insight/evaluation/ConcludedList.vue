@@ -4,5 +4,6 @@ import ListPage from '@/ui/ListPage.vue'
 
 <template>
   <ListPage name="evaluations" path="/api/evaluations" :row-path="row => `/evaluations/${row.id}`" search-for="名称、结论"
-    :empty="{ title: '暂无评估结论', detail: '在“效能评估”中选择地区和期间后作出。', from: '/evaluation' }" />
+    :adds="{ after: 'title', column: { key: 'conclusion', label: '结论', minWidth: 340 } }" :shows="['title', 'state', 'area', 'fromDay', 'toDay']"
+    :empty="{ title: '暂无评估结论', detail: '如需作出评估结论，请在“效能评估”中选择地区和期间。', from: '/evaluation' }" />
 </template>

@@ -86,8 +86,8 @@ function pickCounty(code: string) {
 const steps = computed(() => [
   { word: '报警', reached: supervision.data?.alarms, stuck: [[supervision.data?.unanswered, 'near']] },
   { word: '督办单', reached: supervision.data?.orders, stuck: [[supervision.data?.overdue, 'over'], [supervision.data?.awaited, 'quiet']] },
-  { word: '检查任务', reached: matters.data?.tasks, stuck: [[matters.data?.late, 'over']] },
-  { word: '提请立案', reached: cases.data?.proposed, stuck: [[cases.data?.unapproved, 'near']] },
+  { word: '新发起的\n检查任务', reached: matters.data?.tasks, stuck: [[matters.data?.late, 'over']] },
+  { word: '本月发现\n并提请立案', reached: cases.data?.proposed, stuck: [[cases.data?.unapproved, 'near']] },
 ] as const)
 const columns = computed(() => [
   { word: '废气高于限值', tally: outlets.data?.air.over, tone: 'over' }, { word: '废水高于限值', tally: outlets.data?.water.over, tone: 'over' },

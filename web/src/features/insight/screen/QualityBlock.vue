@@ -20,6 +20,9 @@ const gradedSections = computed(() => sections.value.flatMap(one => (one.grade &
   .sort((one, other) => other.grade.level - one.grade.level))
 const staleDays = computed(() => gradedSections.value.map(one => one.day).filter(day => ageText(day, now.value)).sort())
 const discharge = computed(() => props.outlets.data?.[props.medium])
+// The line has room for one state. It names the outlets within their limits only if there are no others.
+const exception = computed(() => (['over', 'unjudged', 'missing', 'marked', 'noLimit', 'stopped'] as const)
+  .find(state => discharge.value && sumIn(discharge.value[state].parts, division.value)))
 </script>
 
 <template>
@@ -53,10 +56,7 @@ const discharge = computed(() => props.outlets.data?.[props.medium])
     <p v-else class="quiet none">断面无数据</p>
     <p v-if="discharge && sumIn(discharge.all.parts, division)" class="notes" :class="{ stale: isOld(outlets.data?.until, now) }">
       <TallyLink v-slot="{ value }" class="quiet" :tally="discharge.all">{{ medium === 'air' ? '废气' : '废水' }}排口 {{ value }}</TallyLink>
-      <TallyLink v-if="sumIn(discharge.over.parts, division)" v-slot="{ value }" class="over" :tally="discharge.over">高于限值 {{ value }}</TallyLink>
-      <TallyLink v-else-if="sumIn(discharge.unjudged.parts, division)" v-slot="{ value }" class="unjudged" :tally="discharge.unjudged">
-        未判定 {{ value }}
-      </TallyLink>
+      <TallyLink v-if="exception" v-slot="{ value }" :class="exception" :tally="discharge[exception]">{{ discharge[exception].title }} {{ value }}</TallyLink>
       <TallyLink v-else v-slot="{ value }" class="quiet" :tally="discharge.within">未高于限值 {{ value }}</TallyLink>
     </p>
   </ScreenBlock>

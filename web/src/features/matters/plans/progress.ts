@@ -14,5 +14,5 @@ export function situation(lines: readonly Line[], made: readonly Made[] | undefi
   const planned = `计划检查 ${sum(lines.flatMap(line => line.quarters))} 家次`
   if (!made) return planned
   const sent = sum(made.flatMap(one => one.sent))
-  return `${planned}，已检查 ${sum(made.flatMap(one => one.done))} 家次${sent ? `，另有 ${sent} 家次已派发、尚未检查` : ''}`
+  return `${planned}，已检查 ${sum(made.flatMap(one => one.done))} 家次${sent ? `，另有 ${sent} 家次已派发、尚未检查` : ''}（不含线索和交办问题的核查）`
 }

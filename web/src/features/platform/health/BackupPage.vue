@@ -59,12 +59,14 @@ const menu = useMenuChoices()
           </header>
           <BackupProgress v-if="data.doing && data.progress" :doing="data.doing" :progress="data.progress" />
           <p><b class="figure">{{ data.health.figure }}</b> {{ data.health.detail }}</p>
-          <p v-if="data.health.advice" class="advice box-caution gap-above" :class="data.health.state" role="status">{{ data.health.advice }}</p>
+          <p v-if="data.health.advice" class="advice box-caution gap-above" :class="data.health.state" role="status">
+            {{ menu.whole && !data.folder && !backups.length ? '尚未设置备份目录，磁盘损坏时数据无法找回。请先点击“设置备份”，再进行首次备份。' : data.health.advice }}
+          </p>
           <p class="ways in-row gap-above">
             <StateTag v-if="data.everyMinutes" :word="`每 ${spanText(data.everyMinutes * 60_000)}自动备份`" tone="good" />
             <StateTag v-else word="暂无自动备份" tone="near" />
-            <StateTag :word="data.encrypted ? '已加密' : '未加密'" :tone="data.encrypted ? 'good' : 'near'" />
-            <StateTag :word="data.secondFolder ? '另存第二处' : '只存一处'" :tone="data.secondFolder ? 'good' : 'near'" />
+            <StateTag v-if="backups.length" :word="data.encrypted ? '已加密' : '未加密'" :tone="data.encrypted ? 'good' : 'near'" />
+            <StateTag v-if="backups.length" :word="data.secondFolder ? '另存第二处' : '只存一处'" :tone="data.secondFolder ? 'good' : 'near'" />
             <StateTag v-if="data.archive" :word="`数据库日志：${data.archive.figure}`" :tone="words.HealthLevel[data.archive.state].tone" />
           </p>
           <p v-if="data.archive?.advice" class="advice box-caution gap-above" :class="data.archive.state">{{ data.archive.advice }}</p>

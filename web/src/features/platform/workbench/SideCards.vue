@@ -37,7 +37,7 @@ const outing = computed(() => [
 ])
 
 // Each figure is the count of a dataset, so that it has the same definition as in the statistics.
-const datasets = { inspections: '检查', complaints: '接到举报', cases: '立案', penalties: '处罚' }
+const datasets = { inspections: '完成检查', complaints: '接到举报', cases: '批准立案', penalties: '处罚' }
 const month = useLoad(() => Promise.all(Object.entries(datasets).map(async ([key, word]) => {
   const { measures, total } = await get(`/api/datasets/${key}/table`, { measures: 'count', from: monthDays(today())[0], to: today() })
   return { ...measures[0]!, ...total[0]!, word }

@@ -6,7 +6,7 @@ import { plainText, shortText } from '@/ui/format'
 /** 未办结: the matters that await somebody's action, the earliest deadline first. For a past day, those that were open at its end. */
 const props = defineProps<{ matters: readonly Schemas['OpenMatter'][], name: string, past?: string }>()
 // Removes the source's name, which need not be repeated in each line.
-const titleOf = (title: string) => title.replace(props.name, '').trim() || title
+const titleOf = (title: string) => title.replace(props.name, '').replace(/^[\s：，、]+|[\s：，、]+$/g, '') || title
 </script>
 
 <template>

@@ -20,6 +20,11 @@ const months = computed(() => Array.from({ length: 12 }, (_, at) => (Number(prop
 const positionOf = (at: string) => (toMillis(at.length === 10 ? `${at}T12:00:00+08:00` : at) - start.value) / length.value * 100
 const maxHours = computed(() => Math.max(12, ...props.weeks.map(week => week.exceeded + week.warned)))
 const barHeight = (hours: number) => `${Math.round(hours / maxHours.value * 26)}px`
+/** The bar of the current week ends at today. */
+function barPlace(from: string) {
+  const end = Math.min(positionOf(from) + 1.55, positionOf(today()))
+  return { right: `${100 - end}%`, width: `${end - positionOf(from)}%` }
+}
 
 const marks: Record<string, string> = { 督办: 'order', 笔录: 'visit', 案件: 'case' }
 const shownEvents = computed(() => props.events.filter(one => marks[one.kind] && one.at.length && positionOf(one.at) >= 0 && positionOf(one.at) <= 100))
@@ -46,7 +51,7 @@ const flagText = computed(() => (flagDay.value === today() ? '今天' : dayName(
   <div class="year">
     <div ref="strip" class="strip" aria-hidden="true" @pointerdown="dragTo" @pointermove="dragTo" @pointerup="endDrag">
       <i v-for="week in weeks" :key="week.from" class="bar" :class="{ later: week.from > day }"
-        :style="{ left: `${positionOf(week.from)}%`, height: barHeight(week.exceeded + week.warned) }"
+        :style="{ ...barPlace(week.from), height: barHeight(week.exceeded + week.warned) }"
         :title="`${week.from} 起一周：超标 ${week.exceeded} 小时，预警 ${week.warned} 小时`">
         <b :style="{ height: barHeight(week.exceeded) }" />
       </i>
@@ -65,7 +70,7 @@ const flagText = computed(() => (flagDay.value === today() ? '今天' : dayName(
 .year { display: flex; align-items: flex-end; gap: var(--gap-4); min-width: 0; }
 .strip { position: relative; flex: 1; height: 60px; min-width: 0; cursor: ew-resize; touch-action: pan-y; user-select: none; }
 .strip::after { content: ''; position: absolute; inset: auto 0 18px; border-bottom: 1px solid #c3cac6; }
-.bar { position: absolute; bottom: 19px; width: 1.55%; min-width: 4px; background: #cdd8d3; }
+.bar { position: absolute; bottom: 19px; min-width: 4px; background: #cdd8d3; }
 .later { opacity: .3; }
 .bar b { position: absolute; inset: auto 0 0; background: #d99a92; }
 .mark { position: absolute; bottom: 14px; width: 9px; height: 9px; margin-left: -4px; z-index: 1; box-shadow: 0 0 0 1px #fff; }

@@ -16,7 +16,7 @@ const openImport = (list: string) => router.push(`${session.may('dispatchTasks')
 const positive = useLoad(() => get('/api/positive-list'), session.may('readCases'))
 useLive('listings', () => { if (session.may('readCases')) void positive.reload() })
 const purpose = byReader(
-  '正面清单和特殊监管名单由执法负责人导入。重点排污单位名录由监管科室或监控中心岗位导入，如无该岗位，请安全管理员为经办人添加。',
+  '正面清单和特殊监管名单可由执法负责人、监管科室或监控中心导入。重点排污单位名录由监管科室或监控中心岗位导入，如无该岗位，请安全管理员为经办人添加。',
   '如本单位列入正面清单、重点排污单位名录等名单，将在此显示。',
 )
 </script>
