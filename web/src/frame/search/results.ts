@@ -2,7 +2,7 @@ import type { Schemas } from '@/api/served'
 import { shown } from '@/api/shown'
 import type { Hit as HelpHit } from '@/features/platform/manual/parts'
 import { findFunctions, type OfficeFunction } from '../functions'
-import { findActs, type Act } from './acts'
+import { findActs, verbs, type Act } from './acts'
 import { findFigures, findTopic } from './questions'
 
 export const sorts = ['办理', '事项', '污染源', '人员', '扫描件', '功能', '法条', '帮助'] as const
@@ -104,6 +104,13 @@ function actResults(text: string, mayOpen: MayOpen): Result[] {
   }))
 }
 
+/** Tells whoever asks for an act of the squad's lead, and may only read its page, who does it. */
+function othersActs(text: string, mayOpen: MayOpen): Result[] {
+  return findActs(text).filter(act => act.permission === 'dispatchTasks' && (act.word === text || text.replace(verbs, '') !== text))
+    .filter(act => mayOpen(act.path) && !mayOpen(act.path, act.permission))
+    .map(({ word, path }) => ({ key: word, sort: '办理', kind: '办理', title: word, below: '由执法负责人办理，当前岗位只能查看列表', state: '暂无权限', path }))
+}
+
 function topicResults(text: string, hits: readonly Schemas['SearchHit'][]): Result[] {
   const topic = findTopic(text)
   return hits.flatMap(hit => (topic && hit.kind === '企业'
@@ -137,7 +144,7 @@ export function sectionsOf(text: string, answers: Answers, all: readonly OfficeF
   const section = (heading: string, sort: Sort, results: Result[]) => ({ heading, sort, results })
   const matters = (some: typeof hits) => some.map(hit => matterResult(hit, words))
   const pages = section('功能', '功能', functionResults(all, text))
-  const offered = section('办理', '办理', actResults(text, mayOpen))
+  const offered = section('办理', '办理', [...actResults(text, mayOpen), ...othersActs(text, mayOpen)])
   const law = section('法条', '法条', (answers.articles ?? []).map(each => article(each, words)))
   const topSection = findFunctions(all, text).some(each => each.one.may && each.as.toLowerCase() === text.toLowerCase()) ? pages
     : /(法典|法|条例|办法)\s*第?[\d一二三四五六七八九十百千]/.test(text) ? law : undefined
