@@ -69,8 +69,8 @@ export const catalogue: Record<Group, Declared[]> = {
     declareFunction('数据标记', ['/marks /quality-checks /interventions', '/marks/desk'], '标记 停运 故障 校准 比对 质控 数据审核 有效性', 'monitoring'),
     declareFunction('联网传输', [
       '/links', '缺数与补传 /gaps /outages /backfill /unjudged /device-flags', '/packets /quarantine /conversations',
-      '入网管理 /logger-enrolments /logger-keys', '/coverage',
-    ], '数采仪链路 激活 换钥 掉线 断线 离线 联网 补传 报文 212 反控', 'monitoring'),
+      '/logger-enrolments /logger-keys', '/coverage',
+    ], '数采仪链路 入网管理 激活 换钥 掉线 断线 离线 联网 补传 报文 212 反控', 'monitoring'),
     declareFunction('视频监控', ['/cameras /cameras/clips'], '摄像机 摄像头 视频 实时画面 录像 黑屏 国标 28181', 'monitoring'),
     declareFunction('用电监控', ['/meters /meters/violations /control-orders'], '用电 电量 工况 分表计电 治污设施 停限产', 'power'),
     declareFunction('垃圾焚烧', ['/incineration'], '焚烧厂 炉温 装树联', 'incineration'),

@@ -156,6 +156,8 @@ const width = useWidth(table)
 // Few rows name who is awaited in their own sentence.
 const showsSteps = computed(() => hasSteps && !slots['row-actions'] && !hasVerdicts.value
   && rows.value.some(row => (hasFew.value && !narrow.value ? stepOf(row)?.mine : stepOf(row))))
+// A register in which no row has a next step needs no switch 我的.
+const offersMine = computed(() => hasSteps && (isWork || Boolean(filter.waitsForMe) || rows.value.length < total.value || rows.value.some(stepOf)))
 const freeWidth = computed(() => width.value - (hasTicks.value ? FIXED_WIDTHS.ticks : 0) - (hasVerdicts.value ? FIXED_WIDTHS.verdict : 0)
   - (slots['row-actions'] ? FIXED_WIDTHS.actions : 0) - (showsSteps.value ? FIXED_WIDTHS.step : 0))
 // A column is left out if no row has a value in it. A cell that the page draws may show more than its value.
@@ -270,7 +272,7 @@ defineExpose({ reload: load.reload, filter, state, rows })
     </header>
     <div v-show="!hasFew || $slots.filters" class="bar no-print">
       <StateTabs v-if="tabs.length && !$slots.states && !hasFew" v-model="state" :tabs="tabs" :counts="counts" :tone-of="toneOf" :opening="opening" />
-      <ListFilters ref="filterBar" :filter="filter" :offered="offeredFilters" :behind="behind" :search-for="searchFor" :has-steps="hasSteps" :has-few="hasFew"
+      <ListFilters ref="filterBar" :filter="filter" :offered="offeredFilters" :behind="behind" :search-for="searchFor" :has-steps="offersMine" :has-few="hasFew"
         :can-reset="filtered" @set="setFilter" @submit="load.reload()" @reset="list.reset()">
         <slot name="filters" :filter="filter as Conditions" :state="state" />
         <template v-if="$slots.more" #more><slot name="more" :filter="filter as Conditions" :state="state" /></template>

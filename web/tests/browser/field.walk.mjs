@@ -318,9 +318,9 @@ inOrder([
     await context.request.post(`${house.base}/api/session`,
       { data: { name: 'zhidui', password: 'Qingjian-Demo-2026' }, headers: asPages })
     await page.goto(`${house.base}/notebooks`)
-    await page.getByRole('button', { name: '收入手机导出的文件' }).click()
+    await page.getByRole('button', { name: '导入手机记录' }).click()
     await page.locator('.el-dialog input[type=file]').setInputFiles(join(folder, 'export.qjx'))
-    await page.getByRole('button', { name: '收入', exact: true }).click()
+    await page.getByRole('button', { name: '导入', exact: true }).click()
     await page.locator('.el-dialog:visible').waitFor({ state: 'detached' })
     const [parked] = (await ask('/api/notebooks?state=parked')).items
     await page.goto(`${house.base}/notebooks/${parked.id}`)

@@ -43,9 +43,9 @@ async function bringExport(browser) {
   const page = await browser.newPage()
   await page.request.post(`${house.base}/api/session`, { data: { name: 'zhidui', password }, headers: { 'x-requested-with': 'qingjian' } })
   await page.goto(`${house.base}/notebooks`)
-  await page.getByRole('button', { name: '收入手机导出的文件' }).click()
+  await page.getByRole('button', { name: '导入手机记录' }).click()
   await page.getByRole('dialog').locator('input[type=file]').setInputFiles(join(folder, 'export.qjx'))
-  await page.getByRole('button', { name: '收入', exact: true }).click()
+  await page.getByRole('button', { name: '导入', exact: true }).click()
   await page.getByRole('dialog').waitFor({ state: 'hidden' })
   await page.close()
 }

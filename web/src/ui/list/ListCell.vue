@@ -20,7 +20,7 @@ const state = computed(() => props.column.words?.[String(value.value)] ?? { word
   <DeadlineTag v-if="column.kind === 'due' && !(isAbsent && column.none)" :due="instant" :done="column.done?.(row)" dated />
   <span v-else-if="isAbsent" class="hint">{{ absentText }}</span>
   <DateTimeText v-else-if="column.kind === 'time'" :value="instant" />
-  <DateTimeText v-else-if="column.kind === 'date'" :value="instant" form="date" />
+  <DateTimeText v-else-if="column.kind === 'date' || /^\d{4}-\d\d-\d\d$/.test(String(value))" :value="instant" form="date" />
   <Money v-else-if="column.kind === 'money'" :fen="Number(value)" bare />
   <template v-else-if="column.kind === 'number'">{{ typeof value === 'number' ? numberText(value) : value }}</template>
   <StateTag v-else-if="column.kind === 'state'" :word="state.word" :tone="state.tone" />

@@ -9,6 +9,7 @@ import DayRange from '@/ui/DayRange.vue'
 import DivisionSelect from '@/ui/DivisionSelect.vue'
 import LoadState from '@/ui/LoadState.vue'
 import EmptyState from '@/ui/EmptyState.vue'
+import PageButton from '@/ui/PageButton.vue'
 import StateTag from '@/ui/StateTag.vue'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
@@ -44,11 +45,14 @@ const formatAccuracy = (of: Schemas['CompareForecastsAccuracy']) => (of.days ? `
       <DayRange :from="query.from" :to="query.to" @update:from="from => ask({ from })" @update:to="to => ask({ to })" />
     </header>
     <LoadState v-slot="{ data }" :load="load">
-      <p>
+      <p v-if="data.scores.length">
         本页将空气质量预报与实测结果逐日对比，统计预报的准确率。所选时段内，{{ data.name }}共{{ data.days.length }}天有实测结果，其中重污染（AQI高于{{ data.rules.heavyAbove }}）{{
           data.days.filter(day => day.heavy).length }}天。{{ data.late ? `另有${data.late}条预报为事后录入或订正，不参与统计。` : '' }}
       </p>
-      <EmptyState v-if="!data.scores.length" kind="empty" class="card" title="暂无可对比的预报" detail="请在预报日之前录入正式预报。当天结束并取得实测结果后，本页自动对比。" />
+      <EmptyState v-if="!data.scores.length" kind="empty" class="card" title="所选时段暂无可对比的预报"
+        :detail="`本页将空气质量预报与实测结果逐日对比，统计准确率。请在预报日之前录入正式预报，当天结束并取得实测结果后自动对比。${data.late ? `${data.late}条事后录入或订正的预报不参与统计。` : ''}`">
+        <PageButton to="/official-forecasts" />
+      </EmptyState>
       <template v-else>
         <section class="card rolls">
           <table class="figures">

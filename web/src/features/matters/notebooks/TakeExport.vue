@@ -46,8 +46,8 @@ async function save() {
 </script>
 
 <template>
-  <el-button @click="open = true; percentDone = undefined">收入手机导出的文件</el-button>
-  <ActionDialog v-model="model" v-model:open="open" title="收入手机导出的文件" verb="收入" :save="save"
+  <el-button @click="open = true; percentDone = undefined">导入手机记录</el-button>
+  <ActionDialog v-model="model" v-model:open="open" title="导入手机记录" verb="导入" :save="save"
     next="文件已加密，由服务器解密。已签字封存的记录生成检查笔录，其余留作现场记录；责令改正和送达回证一并导入，已上传的内容不会重复导入。" @done="emit('done')">
     <FormField v-slot="{ id }" field="name" label="导出的文件" required hint="请在手机上点击顶部的状态条，再点击“导出加密文件”。">
       <FileChoice :id="id" accept=".qjx" @chosen="chooseFile" />

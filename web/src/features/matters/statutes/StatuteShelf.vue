@@ -49,20 +49,6 @@ useLive(['statute-texts', 'statute-changes'], () => void load.reload())
                 <StatuteUpload v-else :largest="data.largestFile" />
               </template>
             </section>
-            <section class="card" aria-label="案由库与原文的核对">
-              <div class="head in-row-wide gap-below">
-                <h2>案由库与原文的核对</h2>
-                <StateTag :word="`一致 ${numberText(data.check.agreeing)} 处`" tone="good" />
-                <StateTag :word="`不一致 ${data.check.differences.length} 处`" :tone="data.check.differences.length ? 'bad' : 'paused'" />
-                <StateTag :word="`缺原文，未核对 ${numberText(data.check.unchecked)} 处`" :tone="data.check.unchecked ? 'near' : 'paused'" />
-              </div>
-              <p class="hint">核对范围：所引的条、款、项是否存在，罚款幅度是否写在所引的款中。适用条件和其他处罚仍须由法制审核对照原文。</p>
-              <CauseDifferences v-if="data.check.differences.length" :differences="data.check.differences" />
-              <details v-if="data.check.uncovered.length">
-                <summary class="gap-above">有 {{ data.check.uncovered.length }} 处罚则暂无案由（其中可能有其他部门的职责）</summary>
-                <p>{{ plainText(data.check.uncovered.join('、')) }}</p>
-              </details>
-            </section>
             <div class="pair">
               <section class="card" aria-label="已有的法规">
                 <h2>已有的法规（{{ data.laws.length }}）</h2>
@@ -84,6 +70,20 @@ useLive(['statute-texts', 'statute-changes'], () => void load.reload())
                 </ul>
               </section>
             </div>
+            <section class="card" aria-label="案由库与原文的核对">
+              <div class="head in-row-wide gap-below">
+                <h2>案由库与原文的核对</h2>
+                <StateTag :word="`一致 ${numberText(data.check.agreeing)} 处`" tone="good" />
+                <StateTag :word="`不一致 ${data.check.differences.length} 处`" :tone="data.check.differences.length ? 'bad' : 'paused'" />
+                <StateTag :word="`缺原文，未核对 ${numberText(data.check.unchecked)} 处`" :tone="data.check.unchecked ? 'near' : 'paused'" />
+              </div>
+              <p class="hint">核对范围：所引的条、款、项是否存在，罚款幅度是否写在所引的款中。适用条件和其他处罚仍须由法制审核对照原文。</p>
+              <CauseDifferences v-if="data.check.differences.length" :differences="data.check.differences" />
+              <details v-if="data.check.uncovered.length">
+                <summary class="gap-above">有 {{ data.check.uncovered.length }} 处罚则暂无案由（其中可能有其他部门的职责）</summary>
+                <p>{{ plainText(data.check.uncovered.join('、')) }}</p>
+              </details>
+            </section>
           </div>
         </template>
       </LoadState>

@@ -27,6 +27,7 @@ function showKey(answer: unknown) {
   newSupplier.value = answer as Answer<'/api/suppliers', 'post'>
   void load.reload()
 }
+const purpose = '排污许可、市场监管、供电等部门的平台接入后，可自动更新企业档案中的证照和设施信息。'
 const address = `${location.origin}/api/supply/entries`
 const copy = (key: string) => copyText(key)
 type Supplier = Answer<'/api/suppliers'>[number]
@@ -45,7 +46,7 @@ async function disableSupplier({ id, name, lastAt }: Supplier) {
       <RequestButton path="/api/suppliers" word="新增平台" verb="生成密钥" :initial="() => ({ division: divisions.chosen, days: 365 })" :overrides="fitFields"
         @done="showKey" />
     </header>
-    <p class="hint">排污许可、市场监管、供电等部门的平台接入后，可自动更新企业档案中的证照和设施信息，无需人工录入。信息标注来源，仅限所选的种类和区划。</p>
+    <p v-if="load.data.value?.length" class="hint">{{ purpose }}信息标注来源，仅限所选的种类和区划。</p>
     <p v-if="newSupplier" class="box-caution" role="alert">
       密钥仅显示一次：<code>{{ newSupplier.key }}</code> <el-button size="small" @click="copy(newSupplier.key)">复制</el-button>
       请将密钥和报送地址 <code>{{ address }}</code> 交给对方的技术人员。
@@ -53,7 +54,7 @@ async function disableSupplier({ id, name, lastAt }: Supplier) {
     <LoadState :load="load">
       <template #default="{ data }">
         <EmptyState v-if="!data.length" kind="empty" title="暂无接入平台"
-          detail="如需接入，请先与对方商定提供哪些信息，再点击“新增平台”生成密钥，交给对方的技术人员。不接入不影响其他功能。" />
+          :detail="`${purpose}如需接入，请点击“新增平台”生成密钥，交给对方的技术人员。不接入不影响其他功能。`" />
         <section v-for="one in data" :key="one.id">
           <b>{{ plainText(one.name) }}</b> <StateTag :word="one.ended ? '已停用' : '在用'" :tone="one.ended ? 'paused' : 'good'" />
           <span>{{ one.origin }} · {{ one.divisionName }} · {{ one.kinds.join('、') }}</span>

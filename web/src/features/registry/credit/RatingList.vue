@@ -25,7 +25,7 @@ const addFirmsToNotify = (answer: unknown) => firmsToNotify.value.push(...(answe
     :lead="({ counts, say }) => say('暂无待办的评价', [counts.told, '项初评尚未公布'], [counts.disputed, '项异议待复核'], [counts.reviewed, '项已复核待公布'],
       [counts.repairing, '项申请修复']) + '。初评在异议期满后方可公布。'"
     :row-path="row => `/credit/${row.id}`" :shows="['enterpriseName', 'year', 'level', 'points', 'state', 'notice', 'objectUntil', 'publishedOn']"
-    :looks="{ year: { text: row => `${row.year}年度` }, notice: { hidden: session.isFirm }, objectUntil: { text: objectionText } }"
+    :looks="{ year: { text: row => `${row.year}年度` }, notice: { hidden: session.isFirm, none: '无需' }, objectUntil: { text: objectionText } }"
     :empty="{ title: '暂无信用评价', detail: purpose }">
     <template #actions="{ reload }">
       <RequestButton path="/api/credit-ratings" word="开展初评" permission="editSources" next="有账号的企业随即收到结果，异议期自今日起算；无账号的企业自书面告知之日起算。"

@@ -47,7 +47,7 @@ const fields = computed(() => fieldsIn({
     ownField('password', '访问密码（PW）', 'text', { required: !existing, hint: existing ? '已加密保存，不显示；如不修改请留空。' : '加密保存。' }),
     ownField('key', '加密密钥（HJ 212-2025）', 'text', {
       required: false, when: () => model.value.edition === 'auto' || model.value.edition === 'edition2025',
-      hint: existing?.hasKey ? '已加密保存，不再显示。现场改了密钥才在这里填写，留空不改；远程更换请到“联网传输 › 入网管理 › 加密密钥”。' : 'SM4 密钥：32 位十六进制数，或 16 位字母、数字；不加密的设备留空。',
+      hint: existing?.hasKey ? '已加密保存，不再显示。现场改了密钥才在这里填写，留空不改；远程更换请到“联网传输 › 入网申请 › 加密密钥”。' : 'SM4 密钥：32 位十六进制数，或 16 位字母、数字；不加密的设备留空。',
     }),
     ownField('outletId', '代表的排放口', 'choice', { required: false, when: () => !existing }),
     ownField('from', '起始日期', 'day', { required: false, when: () => !existing && Boolean(model.value.outletId) }),
