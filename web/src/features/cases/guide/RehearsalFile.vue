@@ -16,7 +16,7 @@ const sample = useLoad(() => get('/api/opening/sample'))
 
 /** Who takes each stage, and what he does there in a real case. */
 const desks: Record<Stage, [who: string, what: string]> = {
-  clue: ['执法负责人', '在待办中打开线索，“核实并发起任务”，再“派发”给两名持证人员。'],
+  clue: ['执法负责人', '在待办中打开线索，点击“核实并发起任务”，再点击“派发”，指派两名持证执法人员。'],
   inspection: ['一名执法人员', '“接受”任务，“到达现场”，填写笔录，三方签名后“封存笔录”，再从线索“提出立案”：选定当事人类别和案由。'],
   endorsement: ['执法负责人', '在待办中打开案件，“签署机构意见”或“退回承办人”。'],
   filing: ['局领导', '在待办中打开案件，“批准立案”。'],

@@ -179,7 +179,7 @@ async function submit() {
           </FormField>
           <el-checkbox v-if="chosenBasis?.violatedLaw" v-model="model.ownDuty">本案违反的不是目录所列的条款（改写后须经法制审核）</el-checkbox>
           <FormField v-if="ownDuty || (chosenBasis && !chosenBasis.violatedLaw)" v-slot="{ id }" field="violated" label="违反的条款" required
-            :hint="`${ownDuty ? '' : '目录中未列出，'}请查对行为发生时的法律原文，如“${chosenBasis?.inForceOnActDay ? '生态环境法典' : '水污染防治法'}第10条第1款”。`">
+            :hint="`${ownDuty ? '' : '目录中未列出，'}请查对行为发生时的法律原文后填写，格式如“${chosenBasis?.inForceOnActDay ? '生态环境法典' : '水污染防治法'}第10条第1款”。`">
             <el-input :id="id" v-model="model.violated" maxlength="100" />
           </FormField>
           <FormField v-if="ownDuty" v-slot="{ id }" field="dutyReason" label="改写理由" required hint="写入案件审查意见表和法制审核意见书。">

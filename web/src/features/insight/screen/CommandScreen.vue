@@ -108,7 +108,7 @@ const endsSoon = computed(() => area.data?.hungUntil && toMillis(area.data.hungU
         <b v-for="(warning, at) in outlook.data?.warnings ?? []" :key="at" class="over">
           {{ warning.areaName }}重污染天气{{ words.ControlLevel[warning.level].word }}预警
         </b>
-        <a v-if="pressing.problem?.status === 401" class="near" href="/sign-in?then=/screen" role="alert">未登录，或登录、大屏常驻显示已到期。点击此处登录</a>
+        <a v-if="pressing.problem?.status === 401" class="near" href="/sign-in?then=/screen" role="alert">尚未登录，或登录状态（含大屏常驻显示）已过期。点击此处登录</a>
         <span v-else-if="pressing.problem" class="near" role="alert">{{ pressing.problem.title }}，正在自动重试</span>
         <span v-else-if="endsSoon" class="near">大屏常驻显示 {{ dayText(area.data!.hungUntil!) }}到期，请登录后续期</span>
         <ScreenTools v-model="isTouring" class="tools" :class="{ resting: !stirred }" :hung-until="area.data?.hungUntil" :can-tour="parts.length > 0"

@@ -82,7 +82,7 @@ async function onActionDone() {
         <p v-for="one in data.nearest" :key="one.table" class="hint">
           {{ plainText(one.table) }}中{{ one.names.length ? `名称最相近的单位：${plainText(one.names.join('、'))}` : '暂无名称相近的单位' }}
         </p>
-        <p v-if="data.reports" class="hint">各项比对中该机构存疑的报告：{{ data.reports }}。一年内虚假报告数量较大又有违法所得的，可能涉嫌犯罪。</p>
+        <p v-if="data.reports" class="hint">该机构在各项比对中的存疑报告数量：{{ data.reports }}。一年内虚假报告数量较大又有违法所得的，可能涉嫌犯罪。</p>
       </header>
       <div v-for="sheet in sheets" :key="sheet.name" class="sheet" tabindex="0" role="group" :aria-label="sheet.name">
         <table class="ruled">

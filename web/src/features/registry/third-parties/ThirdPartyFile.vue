@@ -39,7 +39,7 @@ const sharedModels = computed(() => {
       <LoadState v-if="isOfficial" :load="customers" :rows="3">
         <template #default="{ data }">
           <p v-if="!data.length" class="hint">企业档案中尚未选用该机构。</p>
-          <p v-else class="hint">{{ data.length }} 家，{{ data.filter(firm => firm.deeds.length).length }} 家近两年有处罚或核实的超标。</p>
+          <p v-else class="hint">共 {{ data.length }} 家，其中 {{ data.filter(firm => firm.deeds.length).length }} 家近两年受过处罚或经核实超标。</p>
           <div v-if="sharedModels.length" class="shared">
             <span class="hint">近期多家客户共有的数据异常（仅为线索，非违法结论）</span>
             <span v-for="one in sharedModels.slice(0, 5)" :key="one.model">{{ one.model }} <b>{{ one.firms }}</b> 家</span>

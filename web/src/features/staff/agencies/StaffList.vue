@@ -21,7 +21,7 @@ const units = useLoad(() => getAll('/api/organisations'))
     :lead="({ counts, say }) => `${say('暂无在岗人员', [counts.onPost, '人在岗'], [counts.certified, '人持证'], [counts.uncertified, '人缺证'], [counts.lapsed, '人培训超期'])}。`"
     :row-path="row => `/people/${row.id}`"
     :looks="{ presence: { text: row => (row.seconded ? `${words.CareerNoteKind[row.seconded].word} ${row.secondedDays} 天` : '在岗') } }"
-    :empty="{ title: '暂无人员', detail: '安全管理员登记人员后，在各人员档案中填写编制、学历和借调。' }">
+    :empty="{ title: '暂无人员', detail: '安全管理员登记人员后，请在人员档案中填写编制、学历和借调情况。' }">
     <template #above>
       <p class="hint inset">
         “持证”指在岗、执法证有效且岗位培训未超期，各页面均按此口径统计。对“培训未登记”的人员，请打开其档案，登记最近一次岗位培训的取得日期。

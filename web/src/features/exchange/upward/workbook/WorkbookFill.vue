@@ -63,7 +63,7 @@ const inputOf = (entry: Entry) => ({
   'onChange': (event: Event) => save([{ key: entry.key!, text: (event.target as HTMLInputElement).value }]),
 })
 async function adoptPartial() {
-  if (await confirmAction(`有 ${partial.value.length} 格的系统数所依据的记录不全。是否确认无其他记录，按系统数填写？`, '采用'))
+  if (await confirmAction(`有 ${partial.value.length} 个单元格的统计数因记录不全可能不准确。是否确认无其他记录，按系统数填写？`, '采用'))
     save(partial.value.map(entry => ({ key: entry.key!, text: String(entry.counted) })))
 }
 async function stateNoughts() {
