@@ -15,7 +15,7 @@ const topics = [
   { title: '附近地图', words: '地图|位置|在哪里?', pathOf: partOf('map') },
   { title: '案件', words: '案件|立案|(?:行政)?处罚(?:记录|决定书?)?|决定书', pathOf: listOf('/cases') },
   { title: '罚款和缴款', words: '罚款|缴款', pathOf: listOf('/fines') },
-  { title: '历次检查', words: '(?:上一?次|最近的?(?:一次)?|历次)(?:现场)?检查(?:记录|时间|情况|是什么时候)?', pathOf: ({ id }: Firm) => `/sources/${id}?line=检查` },
+  { title: '检查记录', words: '(?:上一?次|最近的?(?:一次)?|历次)(?:现场)?检查(?:记录|时间|情况|是什么时候)?', pathOf: ({ id }: Firm) => `/sources/${id}?line=检查` },
   { title: '检查笔录', words: '(?:现场)?检查(?:记录|笔录)?|笔录', pathOf: listOf('/inspections') },
   { title: '检查任务', words: '(?:检查)?任务', pathOf: listOf('/tasks') },
   { title: '信访举报', words: '(?:信访举报|举报|投诉|信访)(?:记录)?', pathOf: ({ id }: Firm) => `/complaints?enterpriseId=${id}` },

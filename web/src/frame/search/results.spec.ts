@@ -30,7 +30,7 @@ it('leads from a firm and a topic to that page, and from a question of amounts t
   expect(['同济水泥 许可证', '同济水泥的排污许可证', '排放口 同济水泥'].map(text => [findTopic(text)?.firm, first(text)?.path]))
     .toEqual([['同济水泥', '/permits/7'], ['同济水泥', '/permits/7'], ['同济水泥', '/sources/7?part=outlets']])
   expect(['同济水泥 在线数据', '同济水泥 在线监测', '同济水泥 上次检查'].map(text => `${findTopic(text)?.firm} ${findTopic(text)?.title}`))
-    .toEqual(['同济水泥 实时数据', '同济水泥 实时数据', '同济水泥 历次检查'])
+    .toEqual(['同济水泥 实时数据', '同济水泥 实时数据', '同济水泥 检查记录'])
   expect(['新建检查任务', '信访举报'].map(findTopic)).toEqual([undefined, undefined])
   expect(['本月检查了多少家', '上个月罚了多少', '焚烧秸秆罚多少'].map(text => first(text)?.path)).toEqual(['/analysis', '/analysis?period=lastMonth', undefined])
 })

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { buttonOf } from '@/features/platform/workbench/rows'
 import { deadlineEnd } from '../clock'
-import { plainText } from '../format'
+import { dueText, plainText } from '../format'
 import { leadIn } from '../progress'
 import { useNow } from '../useNow'
 import { awaitedName, type RowStep } from './declared'
@@ -12,7 +12,8 @@ const props = defineProps<{ step?: RowStep }>()
 const now = useNow()
 const sentence = computed(() => {
   const { step } = props
-  if (!step?.mine && !step?.awaited.length) return step && `下一步：${step.step}`
+  if (!step) return undefined
+  if (!step.mine && !awaitedName(step)) return `下一步：${step.step}${step.dueAt ? `（期限${dueText(deadlineEnd(step.dueAt))}）` : ''}`
   // A step that serves as the word of its button is a verb.
   return leadIn({ ...step, act: buttonOf(step) === step.step ? step.step : null, who: awaitedName(step) }, now.value) + step.step
 })

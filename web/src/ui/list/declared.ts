@@ -61,8 +61,12 @@ const cellsOf = (row: unknown) => (row as { [CELLS]?: Cells })[CELLS]
 /** The step that a row waits for. */
 export const stepOf = (row: unknown) => cellsOf(row)?.next ?? undefined
 
+// The server names no person for the steps of the police and the prosecutor.
+const outsideBodies: Readonly<Record<string, string>> = { 签收: '公安机关', 决定是否立案: '公安机关', 作出复议决定: '公安机关', 立案监督: '检察院', 告知刑事处理结果: '检察院' }
+
 /** Who is awaited, in short. */
-export const awaitedName = ({ awaited }: RowStep) => (awaited.length > 1 ? `${awaited[0]}等` : awaited[0] ?? '')
+export const awaitedName = ({ awaited, type, step }: RowStep) =>
+  (awaited.length > 1 ? `${awaited[0]}等` : awaited[0] ?? (type === 'crime-transfer' ? outsideBodies[step] : undefined) ?? '')
 
 /** Attaches to each row the cells that the server calculated for it. */
 export const withCells = <Row>(page: Page<Row>): Page<Row> =>

@@ -60,7 +60,7 @@ const rates = [['precision', '查实率（已到现场的线索）'], ['yield', 
             </el-radio-group>
             <p class="hint">
               色带为 {{ data.bandPercent }}% 置信区间。虚线为判定标准（{{ numberText(data.bar, 0) }}%），取日常检查发现率与 {{ data.worthPercent }}% 中的较高者。
-              核查数量足够时，色带全部高于虚线为有成效，全部低于虚线为无成效；全部线索的查实比例过低时，也判为无成效。
+              核查数量足够时，色带全部高于虚线为有成效，全部低于虚线为无成效；产出率的色带全部低于其虚线时，也为无成效。
             </p>
           </div>
           <EmptyState v-if="!lines.length" kind="empty" title="该时段无命中和模型线索" detail="数据核查的命中转为线索，执法人员检查并反馈后，在此按模型统计查实率。" />

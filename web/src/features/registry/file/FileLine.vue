@@ -1,11 +1,11 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, ref, watch } from 'vue'
 import type { Schemas } from '@/api/served'
 import FoldLine from '@/ui/FoldLine.vue'
 import { dateText, dayName, minuteText, plainText, today } from '@/ui/format'
 
 /** 办理记录: everything that is known of the source, by day, the latest first. */
-const props = defineProps<{ lines: readonly Schemas['SourceHappening'][] }>()
+const props = defineProps<{ lines: readonly Schemas['SourceHappening'][], opensOn?: string }>()
 const groups: Record<string, readonly string[]> = {
   监测: ['判定', '监测'], 督办: ['督办', '黄红牌'], 检查: ['举报', '线索', '任务', '笔录', '现场责令改正', '非现场检查', '点位', '问题清单'], 案件: ['案件', '当场处罚', '联动措施'], 档案: [],
 }
@@ -17,6 +17,7 @@ const showsRoutine = ref(false)
 const routineCount = computed(() => props.lines.filter(isRoutine).length)
 const shownLines = computed(() => props.lines.filter(line => showsRoutine.value || !isRoutine(line)))
 const groupFilter = ref('')
+watch(() => props.opensOn, group => { if (group && group in groups) groupFilter.value = group }, { immediate: true })
 const countOf = (group: string) => shownLines.value.filter(line => groupOf(line.kind) === group).length
 // Groups without lines are hidden, not shown as zero: a user who may not see a kind gets no lines of it even if some exist.
 const visibleGroups = computed(() => Object.keys(groups).filter(countOf))
@@ -40,7 +41,7 @@ const looks: Record<string, string> = { 督办: 'order', 线索: 'visit', 任务
         {{ group }} {{ countOf(group) }}
       </button>
     </div>
-    <p v-if="!lines.length" class="hint">暂无记录。</p>
+    <p v-if="!lines.length || (groupFilter && !days.length)" class="hint">暂无{{ groupFilter }}记录。</p>
     <template v-for="[day, some] in days" :key="day">
       <h3>{{ dayWord(day) }}</h3>
       <ol class="unmarked">

@@ -234,7 +234,7 @@ function onSaved() {
             <FileStanding v-if="isFirm" :source="id" :on="pastDay || undefined" />
             <section class="card" aria-label="基本信息"><h2>基本信息</h2><BasicFacts :source="data" :firm="isFirm" /></section>
           </div>
-          <FileLine :lines="history.data.value ?? []" class="line" />
+          <FileLine :lines="history.data.value ?? []" :opens-on="page.route.query.line?.toString()" class="line" />
         </div>
         <FileEntries v-else-if="part === 'entries'" :source="id" :source-kind="data.kind" :entries="entries.data.value ?? []"
           :past="Boolean(pastDay)" :editable="mayEdit || (!readOnly && Boolean(session.post?.enterpriseId))" @changed="onSaved" />
