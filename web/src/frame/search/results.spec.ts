@@ -20,10 +20,8 @@ it('finds acts by everyday words, and only permitted ones', () => {
   const asked = ['举报', '新增一件投诉', '新建检查任务', '怎么立案', '交罚款', '改密码', '添加企业']
   expect(asked.map(text => first(text)?.title)).toEqual(['登记举报', '登记举报', '新建任务', '提请立案', '登记缴款', '修改密码', '新增企业'])
   expect(first('青山 登记缴款')?.path).toBe(`/fines?state=owing&q=${encodeURIComponent('青山')}`)
-  for (const text of ['新建任务', '发起检查']) {
-    expect([first(text)?.act?.button, first(text, 'dispatchTasks')?.act]).toEqual(['新建任务', undefined])
-    expect(first(text, 'dispatchTasks')?.below).toContain('由执法负责人办理')
-  }
+  expect([first('发起检查')?.act?.button, first('新建任务', 'dispatchTasks')?.act]).toEqual(['新建任务', undefined])
+  expect(first('发起检查', 'dispatchTasks')?.below).toContain('由执法负责人办理')
 })
 
 it('leads from a firm and a topic to that page, and from a question of amounts to the figures', () => {

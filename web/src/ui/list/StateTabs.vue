@@ -12,8 +12,8 @@ const state = defineModel<string>({ required: true })
 const countOf = (key: string) => (key === '' ? countAll(props.tabs, props.counts) : props.counts?.[key]) ?? 0
 const shownTabs = computed(() => {
   const tabs = props.tabs.filter(one => one.key === state.value || (!one.hidden && (!props.counts || countOf(one.key) > 0)))
-  // A single state that holds every row would only repeat 全部.
-  if (!state.value && props.counts && tabs.length === 1 && tabs[0]!.key !== props.opening && countOf(tabs[0]!.key) === countOf('')) tabs.pop()
+  // A good state that holds every row would only repeat 全部.
+  if (!state.value && tabs.length === 1 && props.toneOf(tabs[0]!.key) === 'good' && countOf(tabs[0]!.key) === countOf('')) tabs.pop()
   return [...tabs.filter(one => one.key === props.opening), { key: '', word: '全部' }, ...tabs.filter(one => one.key !== props.opening)]
 })
 </script>

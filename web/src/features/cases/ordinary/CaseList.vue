@@ -48,10 +48,9 @@ const rareStages = stages.filter(one => rareStates.includes(one.key))
 
 <template>
   <ListPage ref="list" name="cases" path="/api/cases" :states="tabs" :row-path="row => `/cases/${row.id}`" search-for="案由、当事人、文号、线索号"
-    :title="list && !list.filter.underway ? '案件' : undefined"
     :lead="({ counts, total }) => `共 ${total} 件${counts.lateStep ? `，其中 ${counts.lateStep} 件有逾期的待办事项` : ''}。期限近的案件排在前面。`"
     :shows="['party', 'cause', 'state', 'clockDue', 'number', 'officers', 'fine', 'filedOn', 'labels']" :many-forms="forms" :opens-on="{ underway: 'true' }"
-    :looks="{
+    :title="list && !list.filter.underway ? '案件' : undefined" :looks="{
       cause: { minWidth: 240 }, clockDue: { minWidth: 200 }, labels: { text: row => [...row.importedOn ? ['历史导入'] : [], ...row.labels].join('、') },
     }"
     :empty="{ title: '暂无在办案件', detail: '现场检查查实的线索，由执法人员在线索页提请立案，批准后在此列出。', from: '/clues' }">

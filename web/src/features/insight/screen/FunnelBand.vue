@@ -17,10 +17,7 @@ const barTops = computed(() => {
 <template>
   <div class="steps">
     <div v-for="step in steps" :key="step.word">
-      <p>
-        <TallyLink v-if="step.reached" class="big" :tally="step.reached" /><span v-else class="unknown quiet">未知</span>
-        <span class="word">{{ step.word }}</span>
-      </p>
+      <p><TallyLink v-if="step.reached" class="big" :tally="step.reached" /><span v-else class="unknown quiet">未知</span> <i>{{ step.word }}</i></p>
       <p class="notes">
         <span v-for="[tally, tone] in step.stuck.filter(([one]) => count(one)).slice(0, 1)" :key="tone" :class="tone">
           累计<TallyLink :class="tone" :tally="tally!" says />
@@ -36,7 +33,7 @@ const barTops = computed(() => {
 <style scoped>
 .steps { display: flex; white-space: nowrap; }
 .steps > div { flex: 1; min-width: 0; }
-.word { display: inline-block; margin-left: 6px; line-height: 1.1; white-space: pre; }
+i { display: inline-block; font-style: normal; line-height: 1.1; white-space: pre; }
 .unknown { font-size: 34px; line-height: 78px; }
 svg { flex: 1; width: 100%; min-height: 0; margin-top: 6px; border-bottom: 1px solid var(--line); }
 rect { fill: var(--band); }

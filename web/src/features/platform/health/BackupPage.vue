@@ -34,6 +34,7 @@ async function confirmRestore() {
   if (await confirmAction(text, '启用')) await runAndReload(() => call('POST', '/api/backups/confirm-restore'), '已确认为正式系统')
 }
 const menu = useMenuChoices()
+const firstAdvice = computed(() => menu.whole && !load.data.value?.folder && !backups.value.length && '尚未设置备份目录，磁盘损坏时数据无法找回。请先点击“设置备份”，再进行首次备份。')
 </script>
 
 <template>
@@ -59,9 +60,7 @@ const menu = useMenuChoices()
           </header>
           <BackupProgress v-if="data.doing && data.progress" :doing="data.doing" :progress="data.progress" />
           <p><b class="figure">{{ data.health.figure }}</b> {{ data.health.detail }}</p>
-          <p v-if="data.health.advice" class="advice box-caution gap-above" :class="data.health.state" role="status">
-            {{ menu.whole && !data.folder && !backups.length ? '尚未设置备份目录，磁盘损坏时数据无法找回。请先点击“设置备份”，再进行首次备份。' : data.health.advice }}
-          </p>
+          <p v-if="data.health.advice" class="advice box-caution gap-above" :class="data.health.state" role="status">{{ firstAdvice || data.health.advice }}</p>
           <p class="ways in-row gap-above">
             <StateTag v-if="data.everyMinutes" :word="`每 ${spanText(data.everyMinutes * 60_000)}自动备份`" tone="good" />
             <StateTag v-else word="暂无自动备份" tone="near" />

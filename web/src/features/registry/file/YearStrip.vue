@@ -21,10 +21,8 @@ const positionOf = (at: string) => (toMillis(at.length === 10 ? `${at}T12:00:00+
 const maxHours = computed(() => Math.max(12, ...props.weeks.map(week => week.exceeded + week.warned)))
 const barHeight = (hours: number) => `${Math.round(hours / maxHours.value * 26)}px`
 /** The bar of the current week ends at today. */
-function barPlace(from: string) {
-  const end = Math.min(positionOf(from) + 1.55, positionOf(today()))
-  return { right: `${100 - end}%`, width: `${end - positionOf(from)}%` }
-}
+const barEnd = (from: string) => Math.min(positionOf(from) + 1.55, positionOf(today()))
+const barPlace = (from: string) => ({ right: `${100 - barEnd(from)}%`, width: `${barEnd(from) - positionOf(from)}%` })
 
 const marks: Record<string, string> = { 督办: 'order', 笔录: 'visit', 案件: 'case' }
 const shownEvents = computed(() => props.events.filter(one => marks[one.kind] && one.at.length && positionOf(one.at) >= 0 && positionOf(one.at) <= 100))
