@@ -111,7 +111,8 @@ async function mark() {
   const chart = page.locator('article.chart canvas').first()
   await settled(page)
   const box = await chart.boundingBox()
-  const x = hour => box.x + 64 + (box.width - 94) * hour / 24
+  // The margins of a chart that labels a limit.
+  const x = hour => box.x + 64 + (box.width - 64 - 96) * hour / 24
   const y = box.y + box.height / 2
   await page.mouse.move(x(2) + 3, y)
   await page.mouse.down()

@@ -7,7 +7,7 @@ import FormField from '@/ui/FormField.vue'
 import FormPage from '@/ui/FormPage.vue'
 import { showSuccess } from '@/ui/feedback'
 import { useClosing } from '@/ui/uploads'
-import { shortText, toMillis } from '@/ui/format'
+import { minuteText, toMillis } from '@/ui/format'
 import { effectWord, lengthText, levelWords, type Desk, type MarkView } from './mark'
 
 /** The form for marking the selected period, or for changing an existing mark. */
@@ -20,7 +20,7 @@ const model = ref(blank())
 const uploadKey = ref(0)
 const close = useClosing(() => { uploadKey.value++; emit('clear') })
 // The pickers show and accept Beijing time, whatever the computer's time zone.
-const clockOf = (at: number) => `${shortText(at)}:00`
+const clockOf = (at: number) => `${minuteText(at)}:00`
 const instantOf = (clock: string) => `${clock.replace(' ', 'T')}+08:00`
 watch(() => [props.stretch, props.changing] as const, ([stretch, changing]) => {
   if (changing) model.value = {
