@@ -33,7 +33,7 @@ internal static class ListVisits
         ["made"] = new("已派检查（次）"),
         ["cap"] = new("年度上限（次）"),
         ["byClue"] = new("不计入的线索核查（次）", 24),
-        ["lastOn"] = new("最近检查") { EmptyText = "无记录" },
+        ["lastOn"] = new("当年最近检查") { EmptyText = "当年无记录" },
         ["nextOn"] = new("计划检查") { EmptyText = "未安排" },
         ["done"] = new("已检查（次）"),
     };

@@ -196,7 +196,7 @@ internal sealed class GatherSeries(IReadings readings, ImportedReadings imported
                 .FirstOrDefault(limit => limit is not null);
 
     /// <summary>Chinese name of a factor.</summary>
-    public static string NameOf(string code) => code.Length == 0 ? "多个因子" : ReadSource.NameOf(code);
+    public static string NameOf(string code) => code.Length == 0 ? FindingTitle.SeveralFactors : ReadSource.NameOf(code);
 
     private Dictionary<DateTime, Row> ReadHourRows(IReadOnlyList<Station> outletStations, string outletId, DateTime from, DateTime until)
     {

@@ -209,7 +209,7 @@ public sealed partial class WeighingTests(SqliteHost host) : IClassFixture<Sqlit
         };
         await story.Act(story.Officer, "basis", basis);
         await story.Act(story.Officer, "assess", await story.ByTable("EX-GENERAL-1", 440000));
-        // A trial without the case comes to the same fine.
+        // A trial without the case comes to the same fine, with the lightest grade for what the case has not found out.
         var grades = (await story.Assessment())!["choices"]!.AsArray().ToDictionary(each => each!["factorId"].Word(), each => each!["optionId"].Word());
         var trial = new
         {
@@ -219,6 +219,8 @@ public sealed partial class WeighingTests(SqliteHost host) : IClassFixture<Sqlit
             tableId = "EX-GENERAL-1",
             choices = grades,
         };
+        foreach (var factor in (await MattersScene.Post(story.Officer, "/api/discretion-tables/try", trial)).GetProperty("factors").EnumerateArray())
+            grades.TryAdd(factor.Id(), factor.Each("options", "id")[0]!);
         (await MattersScene.Post(story.Officer, "/api/discretion-tables/try", trial)).GetProperty("final").GetDecimal().ShouldBe(440000);
         await story.Act(story.Officer, "forgo-penalty", new { step = "没收违法所得", reason = "没有违法所得" });
         await story.Act(story.Officer, "submit-report", ReportOf());

@@ -6,6 +6,6 @@ import ListPage from '@/ui/ListPage.vue'
 
 <template>
   <ListPage name="visits" path="/api/visits" by-division row-key="enterpriseId" :row-path="row => `/sources/${row.enterpriseId}`"
-    :shows="['enterpriseName', 'done', 'made', 'cap', 'byClue', 'lastOn', 'nextOn']" :looks="{ lastOn: { label: '当年最近检查', none: '当年无记录' } }"
+    :shows="['enterpriseName', 'done', 'made', 'cap', 'byClue', 'lastOn', 'nextOn']"
     :empty="{ title: '今年尚未检查', detail: '派发检查任务后，每家企业的次数在此累计；达到上限后，须经批准方可再次派发。', from: '/tasks' }" />
 </template>
