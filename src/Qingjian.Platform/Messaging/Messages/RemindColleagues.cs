@@ -43,7 +43,7 @@ internal sealed class RemindColleagues(PlatformDb db, StoredInbox inbox, NextSte
                 new OutsideNotice(Kind.Code, "", $"{same.Count()}件", same.First().DivisionCode, EnterpriseId: null, []) { PostId = same.Key, Path = "/inbox" }
             );
         await db.Commit(audit, ct);
-        live.Raise(LiveTopics.Inbox);
+        live.Raise("inbox");
         return new Answer(turns.Count, $"已提醒{names}办理{turns.Count}件事项。{leftOut}");
     }
 
