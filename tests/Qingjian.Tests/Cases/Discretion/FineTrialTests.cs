@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Qingjian.Cases.Discretion;
 using Qingjian.Platform.Core.Access;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
@@ -7,6 +8,7 @@ using Xunit;
 namespace Qingjian.Tests.Cases.Discretion;
 
 [Trait("run", "quick")]
+[Drives(typeof(TryFine))]
 public sealed class FineTrialTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     [Fact]

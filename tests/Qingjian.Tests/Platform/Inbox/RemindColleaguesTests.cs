@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Messaging.Messages;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
 using Shouldly;
@@ -8,6 +9,7 @@ using Xunit;
 namespace Qingjian.Tests.Platform.Inbox;
 
 [Trait("run", "quick")]
+[Drives(typeof(RemindColleagues))]
 public sealed class RemindColleaguesTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     [Fact]
