@@ -35,11 +35,7 @@ internal sealed class EvaluationOffice(Func<string, CancellationToken, Task<Pers
 
     private async Task Evaluate(Person lead, CancellationToken ct)
     {
-        var asked = new
-        {
-            title = $"{today.Year}年执法效能评估（演示）",
-            conclusion = "督办单反馈情况需要持续跟踪，应建立每周通报制度。",
-        };
+        var asked = new { title = $"{today.Year}年执法效能评估（演示）", conclusion = "督办单反馈情况需要持续跟踪，应建立每周通报制度。" };
         var path = await Once(lead, "api/evaluations", asked.title, asked, ct);
         var file = await lead.Get(path, ct);
         if (file.GetProperty("thing").GetProperty("state").GetString() != "concluded")

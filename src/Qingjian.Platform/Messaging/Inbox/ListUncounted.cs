@@ -1,6 +1,5 @@
 using Qingjian.Platform.Core.Access;
 using Qingjian.Platform.Core.Http;
-using Qingjian.Platform.Core.Lists;
 using Qingjian.Platform.Core.Storage;
 using Qingjian.Platform.Core.Workflows;
 
