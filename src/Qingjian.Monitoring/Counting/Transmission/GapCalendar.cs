@@ -1,4 +1,3 @@
-using Qingjian.Judgement;
 using Qingjian.Judgement.Transmission;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Exceedance;

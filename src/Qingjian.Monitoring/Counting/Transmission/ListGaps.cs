@@ -1,4 +1,3 @@
-using Qingjian.Judgement;
 using Qingjian.Judgement.Transmission;
 using Qingjian.Registry.Contract;
 
