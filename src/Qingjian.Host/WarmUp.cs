@@ -70,8 +70,10 @@ internal sealed class WarmUp(IServiceProvider services, IHostApplicationLifetime
                 id = needsId ? id : ((answer as JsonObject)?["items"] as JsonArray)?.FirstOrDefault()?["id"]?.ToString();
                 answered.Add(address);
             }
-            catch (Exception fault) when (!ct.IsCancellationRequested)
+            catch (Exception fault)
             {
+                // A stop cuts the answer short, which is no fault.
+                ct.ThrowIfCancellationRequested();
                 // The request fails again when a user makes it, and is reported then.
                 log.LogDebug(fault, "{Address} failed in the warm-up.", address);
             }

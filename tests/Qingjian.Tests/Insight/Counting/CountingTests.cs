@@ -81,6 +81,7 @@ public abstract class CountingTests(ReleasedHost host)
         var before = await Audited();
         using var warmUp = ActivatorUtilities.CreateInstance<WarmUp>(host.Services);
         (await warmUp.RequestAll(default)).ShouldBe(WarmUp.Addresses);
+        await Should.ThrowAsync<OperationCanceledException>(() => warmUp.RequestAll(new CancellationToken(canceled: true)));
         (await Audited()).ShouldBe(before);
 
         Task<List<long>> Audited() => store.Rows("SELECT count(*) FROM platform_audit WHERE person_id = 'warm-up'", row => row.GetInt64(0), default);
