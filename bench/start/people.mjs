@@ -40,7 +40,9 @@ export async function openMainPages(ask) {
   let id
   for (const [name, paths] of Object.entries(pages)) {
     const answers = await Promise.all(paths.map((path) => ask(`/api/${path.replace('{id}', id)}`)))
-    if (answers.some((answer) => answer.status !== 200)) throw new Error(`The page "${name}" got ${answers.map((answer) => answer.status)}.`)
+    // A released program may lack a route of today's page.
+    if (answers.some((answer) => ![200, 404].includes(answer.status)))
+      throw new Error(`The page "${name}" got ${answers.map((answer) => answer.status)}.`)
     waits[name] = Math.max(...answers.map((answer) => answer.wait))
     id = answers[0].firstId ?? id
   }
