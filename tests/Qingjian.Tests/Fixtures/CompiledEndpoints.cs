@@ -1,3 +1,4 @@
+using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http.Json;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
@@ -19,14 +20,14 @@ internal static class CompiledEndpoints
     public static EndpointDataSource Share(IEndpointRouteBuilder host)
     {
         lock (Gate)
-            compiled ??= new DefaultEndpointDataSource([.. BuildLender().DataSources.SelectMany(source => source.Endpoints)]);
+            compiled ??= new DefaultEndpointDataSource([.. ((IEndpointRouteBuilder)BuildLender()).DataSources.SelectMany(source => source.Endpoints)]);
         host.DataSources.Clear();
         host.DataSources.Add(compiled);
         return compiled;
     }
 
     // It is never started and never disposed of: a handler is compiled at its first call, and asks it which parameters are services.
-    private static IEndpointRouteBuilder BuildLender() =>
+    private static WebApplication BuildLender() =>
         CompositionRoot.Build([$"--Storage:Folder={Path.Combine(AppContext.BaseDirectory, "no-data")}"], builder => builder.Services.AddSingleton(Json));
 
     /// <summary>Their descriptions, each made by the host that is asked for it first.</summary>

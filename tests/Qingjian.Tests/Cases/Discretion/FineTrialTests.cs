@@ -39,7 +39,7 @@ public sealed class FineTrialTests(SqliteHost host) : IClassFixture<SqliteHost>
     }
 
     private static Dictionary<string, string?> Choose(JsonElement trial, Index grade) =>
-        trial.GetProperty("factors").EnumerateArray().ToDictionary(each => each.Id(), each => each.Each("options", "id").ElementAt(grade));
+        trial.GetProperty("factors").EnumerateArray().ToDictionary(each => each.Id(), string? (each) => each.Each("options", "id")[grade]);
 
     private static Task<HttpResponseMessage> Try(HttpClient who, string code, Dictionary<string, string?> choices, decimal? counted = null) =>
         who.PostAsJsonAsync(
