@@ -1,3 +1,4 @@
+using Qingjian.Hj212;
 using Qingjian.Judgement.AlarmConditions;
 
 namespace Qingjian.Monitoring.Checking.AlarmConditions;
@@ -32,7 +33,7 @@ internal static class AlarmWords
             var joined = string.Join(term.Kind == AlarmTermKind.All ? " 且 " : " 或 ", term.Terms.Select(part => Describe(part)));
             return top || term.Terms.Count == 1 ? joined : $"（{joined}）";
         }
-        var name = term.Factor.Length == 0 ? "" : FactorNames.Find(term.Factor) ?? term.Factor;
+        var name = term.Factor.Length == 0 ? "" : Pollutants.Find(term.Factor)?.NameZh ?? term.Factor;
         var period = term.Period switch
         {
             AlarmPeriod.Realtime => "实时",

@@ -1,3 +1,4 @@
+using Qingjian.Hj212;
 using Qingjian.Judgement;
 using Qingjian.Judgement.AlarmConditions;
 using Qingjian.Judgement.Limits;
@@ -80,7 +81,7 @@ internal sealed class GatherFeed(StoredReadings readings, IStations stations, Ru
             Values = values.ToDictionary(each => each.Key, each => (IReadOnlyList<AlarmReading>)[.. each.Value.Values]),
             Came = arrivals.ToDictionary(each => each.Key, each => (IReadOnlyList<DateTime>)[.. each.Value]),
             SilentAt = (since, minutes) => BeijingTime.ClockOf(ours.AddUptime(BeijingTime.InstantOf(since), TimeSpan.FromMinutes(minutes))),
-            NameOf = code => FactorNames.Find(code) ?? code,
+            NameOf = code => Pollutants.Find(code)?.NameZh ?? code,
             UnitOf = code => FormatUnit(UnitOf(duties(DateOnly.FromDateTime(now)), code)),
             LimitOf = (factor, measure, day) =>
             {

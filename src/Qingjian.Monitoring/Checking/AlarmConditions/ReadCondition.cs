@@ -76,7 +76,7 @@ internal static class ReadCondition
                         .Values.SelectMany(duty => duty.Factors)
                         .GroupBy(factor => factor.Code)
                         .OrderByDescending(group => group.Count())
-                        .Select(group => new FactorChoice(group.Key, FactorNames.Find(group.Key) ?? group.Key, group.First().Unit, group.Count())),
+                        .Select(group => new FactorChoice(group.Key, Hj212.Pollutants.Find(group.Key)?.NameZh ?? group.Key, group.First().Unit, group.Count())),
                 ],
                 [
                     .. duties

@@ -1,3 +1,4 @@
+using Qingjian.Judgement;
 using Qingjian.Judgement.Transmission;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Judging.Exceedance;
@@ -80,6 +81,7 @@ internal static class GapCalendar
         CountDays count,
         GatherHours gather,
         ISources sources,
+        Rulebook book,
         CancellationToken ct
     )
     {
@@ -138,7 +140,7 @@ internal static class GapCalendar
             outlet.EnterpriseName,
             gather.ListStations(outletId, end) is [var station, ..] ? station.MonitorId : null,
             first,
-            [.. codes.Select(code => new FactorChoice(code, FactorNames.Find(code) ?? code))],
+            [.. codes.Select(code => new FactorChoice(code, book.FactorOn(code, end)?.Name ?? code))],
             days,
             [.. DueCell.All.OrderBy(cell => cell.State).ThenBy(cell => cell.Letter).Select(cell => new Word(cell.Letter.ToString(), cell.State, cell.Word))]
         );
@@ -153,6 +155,7 @@ internal static class GapCalendar
         ISources sources,
         IReadings readings,
         ExplainGaps explain,
+        Rulebook book,
         CancellationToken ct
     )
     {
@@ -181,7 +184,7 @@ internal static class GapCalendar
                 var (reading, value) = hourReadings.Select(reading => (reading, Value: reading.Find(each.Key))).FirstOrDefault(pair => pair.Value is not null);
                 return new HourCell(
                     each.Key,
-                    FactorNames.Find(each.Key) ?? each.Key,
+                    book.FactorOn(each.Key, day)?.Name ?? each.Key,
                     cell.State,
                     cell.Word,
                     value?.Value,

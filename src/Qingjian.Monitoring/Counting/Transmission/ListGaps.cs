@@ -1,3 +1,4 @@
+using Qingjian.Judgement;
 using Qingjian.Judgement.Transmission;
 using Qingjian.Registry.Contract;
 
@@ -74,7 +75,7 @@ internal static class ListGaps
     public static void Map(RouteGroupBuilder transmission) => Definition.Map<Filter>(transmission, "/gaps");
 
     /// <summary>Finds the intervals in the kept cells; causes are looked up for the page that is shown.</summary>
-    internal sealed class Gaps(MonitoringDb db, RateRows rates, ISources sources, IDivisions divisions, ExplainGaps explain)
+    internal sealed class Gaps(MonitoringDb db, RateRows rates, ISources sources, IDivisions divisions, ExplainGaps explain, Rulebook book)
     {
         public async Task<Page<GapRow>> Page(ListQuery query, Filter filter, CancellationToken ct)
         {
@@ -129,7 +130,7 @@ internal static class ListGaps
                         BeijingTime.InstantOf(gap.From),
                         BeijingTime.InstantOf(gap.From.AddHours(gap.Hours)),
                         gap.Hours,
-                        [.. gap.Factors.Select(code => FactorNames.Find(code) ?? code)],
+                        [.. gap.Factors.Select(code => book.FactorOn(code, DateOnly.FromDateTime(gap.From))?.Name ?? code)],
                         gap.TooLate,
                         cause.Code,
                         cause.Text

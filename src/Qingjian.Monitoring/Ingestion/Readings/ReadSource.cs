@@ -1,3 +1,4 @@
+using Qingjian.Hj212;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Ingestion.Gateway;
 using Qingjian.Monitoring.Ingestion.Gateway.ImportedHistory;
@@ -107,7 +108,7 @@ internal sealed class ReadSource(VisibleStations stations, IReadings readings, I
     /// <summary>How often a value of a kind is due.</summary>
     public static TimeSpan StepOf(PeriodKind kind, Station station) => PackPacket.LengthOf(kind, station);
 
-    public static string NameOf(string code) => FactorNames.Find(code) ?? (code == PackPacket.StateCode ? "生产工况" : $"未知因子 {code}");
+    public static string NameOf(string code) => Pollutants.NameOf(code) ?? (code == PackPacket.StateCode ? "生产工况" : $"未知因子 {code}");
 
     public static string DescribeKind(PeriodKind kind) =>
         kind switch

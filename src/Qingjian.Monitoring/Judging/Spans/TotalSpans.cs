@@ -1,3 +1,4 @@
+using Qingjian.Hj212;
 using Qingjian.Judgement.Spans;
 using Qingjian.Registry.Contract;
 
@@ -35,7 +36,7 @@ internal sealed class TotalSpans(IYearAmounts amounts, ISources sources)
                     continue;
                 if (sum.Measured + sum.Substituted <= lowestShare * permit * 1000m)
                     continue;
-                var name = FactorNames.Find(sum.Factor) ?? sum.Factor;
+                var name = Pollutants.Find(sum.Factor)?.NameZh ?? sum.Factor;
                 var (measured, substituted) = (0m, 0m);
                 foreach (var row in await amounts.ListDays(sum.OutletId, sum.Factor, first, last, ct))
                 {

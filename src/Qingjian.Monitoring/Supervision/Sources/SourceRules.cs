@@ -17,21 +17,19 @@ internal sealed class SourceRules(ILawInForce law) : ISourceRules
         .. Pollutants
             .All.Where(p => p.Code.Length > 0 && !p.Code.EndsWith("xx", StringComparison.Ordinal))
             .DistinctBy(p => p.Code)
-            .Select(p => new KnownFactor(p.Code, FactorNames.Of(p), MediumOf(p.Medium), p.Unit == "degC" ? "℃" : p.Unit, p.Decimals ?? 2)),
+            .Select(p => new KnownFactor(p.Code, p.NameZh, MediumOf(p.Medium), p.Unit == "degC" ? "℃" : p.Unit, p.Decimals ?? 2)),
     ];
 
     public IReadOnlyList<KnownFactor> Factors => factors;
 
     public KnownFactor? FindFactor(string code) =>
         Pollutants.Find(code) is { } found
-            ? new(code, FactorNames.Of(found), MediumOf(found.Medium), found.Unit == "degC" ? "℃" : found.Unit, found.Decimals ?? 2)
+            ? new(code, found.NameZh, MediumOf(found.Medium), found.Unit == "degC" ? "℃" : found.Unit, found.Decimals ?? 2)
             : null;
 
     // A logger's 铜 is the factor of that name, so another name that HJ 212 gives to a factor of its own is left out.
     public IReadOnlyList<string> ListOtherNames(string code) =>
-        law.Book.FactorOn(code, DateOnly.MaxValue) is { } found
-            ? [.. found.OtherNames.Append(found.Name).Except(factors.Select(factor => factor.Name)).Select(UserInput.NameKey)]
-            : [];
+        [.. law.Book.FactorOn(code, DateOnly.MaxValue)?.OtherNames.Except(factors.Select(factor => factor.Name)).Select(UserInput.NameKey) ?? []];
 
     public KnownFactor? FindFactorOfStandards(string name, Medium medium) =>
         law.Book.FindFactor(name, medium, DateOnly.MaxValue) is { } found ? new(found.Code, found.Name, medium, found.Unit, found.Decimals) : null;
