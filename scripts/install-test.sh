@@ -117,8 +117,12 @@ set_up() {
 }
 cp "$root/etc/qingjian/appsettings.json" "$work/settings"
 try "setup opens the pages to the office when it is told so, and asks again for a name that will not do" \
-  test "$(set_up '\n10.0.0.5\nzhifa.example.cn\n' | xargs)" = "http://0.0.0.0:8080 zhifa.example.cn 8080 9212 enable qingjian restart qingjian"
+  test "$(set_up 'y\n10.0.0.5\nzhifa.example.cn\n' | xargs)" = "http://0.0.0.0:8080 zhifa.example.cn 8080 9212 enable qingjian restart qingjian"
 try "it opens nothing where nobody answers" test "$(set_up '' | xargs)" = "http://127.0.0.1:8080 enable qingjian start qingjian"
+try "Enter leaves an installation that has data as it is" test "$(set_up '\n' | xargs)" = "http://127.0.0.1:8080 enable qingjian start qingjian"
+mv "$root/var/lib/qingjian" "$work/kept-data"
+try "Enter opens a new installation" test "$(set_up '\n\n' | xargs)" = "http://0.0.0.0:8080 8080 9212 enable qingjian restart qingjian"
+mv "$work/kept-data" "$root/var/lib/qingjian"
 # switch_named MODE STATE: the switch for nginx that setup names, where stand-ins report that mode of SELinux and that state of its switches.
 switch_named() {
   printf '#!/bin/sh\necho %s\n' "$1" >"$work/bin/getenforce"

@@ -65,10 +65,10 @@ internal static class CommandLine
 
             [settings]                  serves pages and loggers
             demo [settings]             the same with a living demo city, in a data folder of its own
-            backup FOLDER [settings]    copies the house, which may be running, into a new folder; without a backup key it needs --plain
+            backup FOLDER [settings]    copies the installation, which may be running, into a new folder; without a backup key it needs --plain
             restore FOLDER [settings]   puts such a copy into an empty data folder, and checks the evidence log; the copy only reads
             confirm-restore [settings]  declares a restored copy the real system, which writes, sends and backs up
-            check [settings]            holds files, rows and log of the house against what was signed (exit code 0 whole, 1 not)
+            check [settings]            compares files, rows and log with what was signed (exit code 0 whole, 1 not)
             check FOLDER                the same for every byte of a backup
             drill [FOLDER] [settings]   restores the newest backup, or that one, on trial, checks it and takes the time (exit code 0 whole, 1 not)
             new-backup-key FILE         makes the key that encrypts backups, for --Backup:Key
@@ -76,8 +76,8 @@ internal static class CommandLine
             can-undo [settings]         says whether the version before can still open the data (exit code 0) or not (1)
             confirm-date YYYY-MM-DD     says which day it is today, and so ends the hold after a jump of the clock (exit code 1: the clock differs)
             reset-factor USER           removes the second factor of a security administrator, who then sets up a new one
-            move --to CONNECTION        carries a SQLite house to an empty PostgreSQL database: first beside the running house (exit code 2),
-                                        then once more with the house stopped (0)
+            move --to CONNECTION        carries the data from SQLite to an empty PostgreSQL database: first while the service runs (exit code 2),
+                                        then once more with the service stopped (0)
 
             Settings come from appsettings.json, from QINGJIAN_* variables (two underscores for a colon) and from the command line;
             they win over what was set on the page 系统设置:

@@ -99,10 +99,13 @@ internal sealed class Scales(MattersDb db, Rulebook book, CaseLaw law, GatherKno
 
     private static DiscretionTable FitToLaw(DiscretionTable table, Violation violation) => FitToLaw(table, violation.Law?.Chosen, violation.Law?.Counted);
 
-    private static DiscretionTable FitToLaw(DiscretionTable table, LawCandidate? basis, decimal? counted) =>
-        basis?.Tier?.Fine is { } fine && table.Model == "bands" ? table.ForTier(fine, counted)
-        : basis?.Range(counted) is { } range ? table.ForRange(range)
-        : table;
+    private static DiscretionTable FitToLaw(DiscretionTable table, LawCandidate? basis, decimal? counted)
+    {
+        table = basis is null ? table : CauseGrades.Keep(table, basis.Name);
+        return basis?.Tier?.Fine is { } fine && table.Model == "bands" ? table.ForTier(fine, counted)
+            : basis?.Range(counted) is { } range ? table.ForRange(range)
+            : table;
+    }
 
     // Finds the nearest bureau's table, in the version in force on the day. A table for the tier takes precedence over one for the cause, and that over one for
     // all causes. A province may have several sheets for one tier, such as for exceeding a concentration and a total; all sheets of that version are offered.

@@ -63,7 +63,7 @@ internal static class TryFine
         trial = trial with { TableId = table.Rule.Id, ExampleOnly = table.ExampleOnly, Factors = table.Factors };
         if (baseName is not null && counted is null)
             return trial with { Said = $"请填写{baseName}。" };
-        // A case counts what it has not found out as the lightest grade. Here that could contradict the cause that was chosen.
+        // A case counts what it has not found out as the mildest grade. A trial has no investigation, so it asks for every grade.
         if (table.Factors.Where(factor => factor.Required && request.Choices.GetValueOrDefault(factor.Id) is null).ToList() is [_, ..] open)
             return trial with { Said = $"请选择：{string.Join('、', open.Select(factor => factor.Name))}。" };
         var choices = request

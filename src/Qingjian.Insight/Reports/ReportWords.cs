@@ -54,7 +54,7 @@ internal static class ReportWords
             sections.Add(
                 new(
                     "值守情况",
-                    $"值守平台收到警情{figures.Alarms}条，"
+                    $"值守平台收到报警{figures.Alarms}条，"
                         + $"已处置{figures.AlarmsAnswered}条{(figures.AnswerMinutes is { } minutes ? $"，处置时间中位数{minutes.ToString("0.#", CultureInfo.InvariantCulture)}分钟" : "")}。"
                 )
             );

@@ -233,7 +233,8 @@ internal sealed class CaseTeams(
                 new($"{unlinkedCount}个账号未关联人员档案", "派给本人的任务无法发送到这些账号。", "关联人员", "/accounts?state=loose", Permission.ManagePeople)
             );
         lacks.AddRange(await ListUnstaffedWork(roll, members, ct));
-        var readyCount = units.Count(unit => unit.Missing == 0);
+        // The people of a higher unit can handle the cases of a branch that has nobody. That does not make it a unit that handles cases.
+        var readyCount = units.Count(unit => unit.Missing == 0 && (unit.People > 0 || unit == best));
         var summary =
             readyCount > 0
                 ? $"{members.Count(member => member.Seats.Count > 0)}人有账号，{readyCount}个单位能办{(lacks.Exists(lack => lack.StopsLarge is not null) ? "一般案件" : "案")}"

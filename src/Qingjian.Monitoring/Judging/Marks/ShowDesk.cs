@@ -8,7 +8,7 @@ internal static class ShowDesk
 {
     public static void Map(RouteGroupBuilder marks)
     {
-        marks.MapGet("/desk", Handle).Requires(Permission.ReadReadings).WithSummary("标记台：一个排放口一天可标记和已标记的时段");
+        marks.MapGet("/desk", Handle).Requires(Permission.ReadReadings).WithSummary("标记填报：一个排放口一天可标记和已标记的时段");
         marks.MapGet("/outlets", ListOutlets).Requires(Permission.ReadReadings).WithSummary("可以标记的排放口");
     }
 

@@ -3,7 +3,7 @@ using Qingjian.Monitoring.Contract;
 namespace Qingjian.Monitoring.Supervision.DutyDesk;
 
 /// <summary>Ends an alarm when the last of its orders is decided, so that nobody has to close the same matter twice.</summary>
-[StoredName("Qingjian.Monitoring.DutyDesk.EndAlarms", Title = "随督办单结束警情")]
+[StoredName("Qingjian.Monitoring.DutyDesk.EndAlarms", Title = "随督办单结束报警")]
 internal sealed class EndAlarms(MonitoringDb db, LiveSignals live) : IHandle<OrderDecided>
 {
     public async Task HandleEvent(OrderDecided message, CancellationToken ct)

@@ -10,7 +10,7 @@ namespace Qingjian.Monitoring.Supervision.DutyDesk;
 
 /// <summary>Puts what the supervision rules answer on the board of the 24-hour watch, the moment it is known; past data that are sent later stay off the
 /// board.</summary>
-[StoredName("Qingjian.Monitoring.DutyDesk.RaiseAlarm", Title = "生成值守警情")]
+[StoredName("Qingjian.Monitoring.DutyDesk.RaiseAlarm", Title = "生成值守报警")]
 internal sealed class RaiseAlarm(
     MonitoringDb db,
     Rulebook book,

@@ -26,8 +26,8 @@ internal static class ScreenKey
     {
         var screen = app.MapGroup(Address).WithTags("screen");
         screen.MapGet("/area", ShowArea).Requires(Permission.ReadDuty).WithSummary("驾驶舱：所显示的地区");
-        screen.MapPost("/key", IssueKey).Requires(Permission.WatchCrews).WithMetadata(Reauthentication.ByPolicy).WithSummary("为本浏览器签发驾驶舱的挂屏密钥");
-        screen.MapDelete("/key", RevokeKey).Requires(Permission.ReadDuty).WithSummary("撤销驾驶舱的挂屏密钥");
+        screen.MapPost("/key", IssueKey).Requires(Permission.WatchCrews).WithMetadata(Reauthentication.ByPolicy).WithSummary("为本浏览器签发驾驶舱的常驻显示密钥");
+        screen.MapDelete("/key", RevokeKey).Requires(Permission.ReadDuty).WithSummary("撤销驾驶舱的常驻显示密钥");
     }
 
     public static bool IsScreenRequest(HttpRequest request) => HttpMethods.IsGet(request.Method) && request.Path.StartsWithSegments(Address);
@@ -83,7 +83,7 @@ internal static class ScreenKey
                 Address = caller.Address,
             }
         );
-        await db.Commit(new AuditRecord("screen.hang", "account", account.Id, $"驾驶舱挂屏{request.Days}天"), ct);
+        await db.Commit(new AuditRecord("screen.hang", "account", account.Id, $"驾驶舱常驻显示{request.Days}天"), ct);
         http.Response.Cookies.Append(
             Cookie,
             secret,
@@ -103,7 +103,7 @@ internal static class ScreenKey
     private static async Task<NoContent> RevokeKey(SignInDb db, HttpContext http, CancellationToken ct)
     {
         await RemoveSession(db, http, ct);
-        await db.Commit(new AuditRecord("screen.take-down", "account", db.Caller.PersonId, "结束驾驶舱挂屏"), ct);
+        await db.Commit(new AuditRecord("screen.take-down", "account", db.Caller.PersonId, "结束驾驶舱常驻显示"), ct);
         http.Response.Cookies.Delete(Cookie, new CookieOptions { Path = Address });
         return TypedResults.NoContent();
     }

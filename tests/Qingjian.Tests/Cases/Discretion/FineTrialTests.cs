@@ -38,6 +38,17 @@ public sealed class FineTrialTests(SqliteHost host) : IClassFixture<SqliteHost>
         (await Try(officer, "V999", []).Code()).ShouldBe("no-fine");
     }
 
+    [Theory]
+    [InlineData("V024", "报告书", 3)]
+    [InlineData("V025", "报告表", 2)]
+    public async Task Only_the_grades_of_the_document_that_the_cause_names_are_offered(string cause, string document, int count)
+    {
+        using var officer = await host.As(Role.EnforcementOfficer, "611002");
+        var grades = (await Try(officer, cause, []).Done()).GetProperty("factors")[0].Each("options", "text");
+        grades.Count().ShouldBe(count);
+        grades.ShouldAllBe(text => text!.StartsWith(document));
+    }
+
     private static Dictionary<string, string?> Choose(JsonElement trial, Index grade) =>
         trial.GetProperty("factors").EnumerateArray().ToDictionary(each => each.Id(), string? (each) => each.Each("options", "id")[grade]);
 
