@@ -1,5 +1,6 @@
 using System.Buffers;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -18,6 +19,7 @@ using Qingjian.Registry.People.SignIn;
 using Qingjian.Registry.Sources;
 using Qingjian.Simulator.Loggers;
 using Qingjian.Simulator.Plants;
+using Qingjian.Tests.Fixtures;
 using Qingjian.Vocabulary;
 using Factor = Qingjian.Registry.Sources.Factor;
 using Link = Qingjian.Simulator.Loggers.Link;
@@ -56,7 +58,7 @@ internal sealed class CrowdInstallation : IAsyncDisposable
                 }
             );
             builder.Configuration.AddInMemoryCollection(settings);
-            builder.Services.AddSingleton<TimeProvider>(Clock);
+            builder.Services.AddSingleton<TimeProvider>(Clock).AddSingleton<IStartupFilter, RouteTimes>();
             builder.Logging.SetMinimumLevel(LogLevel.Warning);
         });
         app.Urls.Add("http://127.0.0.1:0");

@@ -10,7 +10,7 @@ export const inProject = (path) => fileURLToPath(new URL(`../../${path}`, import
 
 const ticksPerSecond = Number(execFileSync('getconf', ['CLK_TCK']))
 // The environment of the service, and nothing that tunes .NET besides.
-const env = Object.fromEntries([
+export const env = Object.fromEntries([
   ...Object.entries(process.env).filter(([name]) => /^(PATH|HOME|DOTNET_ROOT.*)$/.test(name)),
   ...[...readFileSync(inProject('scripts/debian/qingjian.service'), 'utf8').matchAll(/^Environment=(\w+)=(.*)$/gm)].map((line) => line.slice(1)),
 ])

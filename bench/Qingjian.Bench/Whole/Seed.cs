@@ -26,6 +26,22 @@ internal sealed record Seed(DateOnly Today, string ClosedCase, string OpenCase, 
     {
         await using var installation = await place.Open(scheduled: true);
         await City(installation);
+        var seed = await PlayMatters(installation);
+        await Day.RunJobs(installation, []);
+        await File.WriteAllTextAsync(PathIn(place), JsonSerializer.Serialize(seed));
+    }
+
+    /// <summary>Plays the matters twice more in the grown installation, to time what changes data. The first time compiles their code.</summary>
+    public static async Task Act(Place place)
+    {
+        await using var installation = await place.Open(scheduled: false);
+        using var queries = new Queries(place);
+        await PlayMatters(installation);
+        await PlayMatters(installation);
+    }
+
+    private static async Task<Seed> PlayMatters(CrowdInstallation installation)
+    {
         await using var scope = installation.Services.CreateAsyncScope();
         scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
         var registry = scope.ServiceProvider.GetRequiredService<RegistryDb>();
@@ -45,8 +61,7 @@ internal sealed record Seed(DateOnly Today, string ClosedCase, string OpenCase, 
                 }
             )
         );
-        await Day.RunJobs(installation, []);
-        await File.WriteAllTextAsync(PathIn(place), JsonSerializer.Serialize(seed));
+        return seed;
     }
 
     private static string PathIn(Place place) => Path.Combine(place.Folder, "seed.json");

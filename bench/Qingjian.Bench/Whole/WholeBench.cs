@@ -5,7 +5,8 @@ namespace Qingjian.Bench.Whole;
 /// <summary>One full-size installation, stored in a folder: seeded by playing the demo city, enlarged by copies, then queried.</summary>
 internal static class WholeBench
 {
-    public const string Usage = "whole sow|grow|ask|exports|crowd|day FOLDER [percent of the size | routes | minutes | hours] (QINGJIAN_POSTGRES: connection)";
+    public const string Usage =
+        "whole sow|grow|ask|act|exports|crowd|day FOLDER [percent of the size | routes | minutes | hours] (QINGJIAN_POSTGRES: connection)";
 
     public static int Run(string[] args)
     {
@@ -19,6 +20,7 @@ internal static class WholeBench
             "sow" => Seed.Sow(place),
             "grow" => Growth.Run(place, Number(100)),
             "ask" => Sweep.Run(place, asked ?? "", exports: false),
+            "act" => Seed.Act(place),
             "exports" => Exports(asked ?? ""),
             "crowd" => Crowd.Run(place, TimeSpan.FromMinutes(Number(5))),
             "day" => Day.Run(place, Number(24)),

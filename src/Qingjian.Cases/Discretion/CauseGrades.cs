@@ -27,5 +27,8 @@ internal static class CauseGrades
     // A row for 报告书（表） or 报告书、表 holds for both.
     private static bool Names(DiscretionOption option, string document) =>
         option.Text.Contains(document, StringComparison.Ordinal)
-        || (document == "报告表" && UserInput.NameKey(option.Text).Replace("(", "").Replace("、", "").Replace("/", "").Contains("报告书表", StringComparison.Ordinal));
+        || (
+            document == "报告表"
+            && UserInput.NameKey(option.Text).Replace("(", "").Replace("、", "").Replace("/", "").Contains("报告书表", StringComparison.Ordinal)
+        );
 }

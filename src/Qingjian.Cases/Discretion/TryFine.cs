@@ -73,7 +73,8 @@ internal static class TryFine
         return Judgement.Discretion.Discretion.Suggest(table, AssessFine.GroupByFactor([.. choices]), adjustment).Try(out var result, out var why)
             ? trial with
             {
-                Said = result.Paragraph,
+                // There is no case, and nothing was established.
+                Said = result.Paragraph.Replace("本案", "", StringComparison.Ordinal).Replace("经查，", "所选情节：", StringComparison.Ordinal),
                 Final = result.Final,
                 NeedsDiscussion = result.NeedsCollectiveDiscussion,
                 Steps = result.Steps,

@@ -290,6 +290,8 @@ internal sealed class Case : IStateful<CaseState>, INumbered, IOfEnterprise
         HeardUntil = running.FirstOrDefault(clock => clock.Key == "statement")?.DueOn;
         CourtBy = running.Where(clock => clock.Key == CourtWindow.Key).Min(clock => clock.DueOn ?? clock.NotBefore);
         PayBy = CollectionStep.FindEndOfWaiting(running);
+        if (Rectification is { } order)
+            Rectification = order with { ReinspectBy = running.Where(clock => clock.Key == "daily_reinspection").Max(clock => clock.DueOn) };
     }
 
     /// <summary>A new statement by the party returns the case to the stage at which statements are answered. Without a served notice there is no such

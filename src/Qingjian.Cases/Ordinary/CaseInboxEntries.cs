@@ -66,7 +66,7 @@ internal static class CaseInboxEntries
         if (!isHalted && CaseStateMachine.Underway.Contains(caseFile.State) && PenaltyKinds.IsCurbDue(caseFile))
             yield return caseFile.EntryFor(Permission.DecideCases, CaseRoleKind.Decider, PenaltyKinds.CurbStep);
         if (CaseStateMachine.Underway.Contains(caseFile.State) && caseFile.Rectification is { PlannedOn: { } planned, ReinspectedOn: null })
-            yield return caseFile.OfficerEntry("暗查、登记复查", WorkGroup.Visit) with
+            yield return caseFile.ReinspectionEntry("暗查、登记复查") with
             {
                 ShowsFrom = BeijingTime.StartOf(planned),
             };
@@ -84,7 +84,7 @@ internal static class CaseInboxEntries
         foreach (var entry in (isHalted ? [] : ListStageEntries(caseFile)).Concat(ListCourtEntries(caseFile)))
             yield return entry;
         if (CaseStateMachine.Underway.Contains(caseFile.State) && caseFile.Rectification is { ServedOn: not null, PlannedOn: null, ReinspectedOn: null })
-            yield return caseFile.OfficerEntry("登记复查", WorkGroup.Visit);
+            yield return caseFile.ReinspectionEntry("登记复查");
         foreach (var entry in ListPartyEntries(caseFile))
             yield return entry;
         if (caseFile.WorkDueOn is not { } lastDay)
@@ -331,6 +331,13 @@ internal static class CaseInboxEntries
             Permission = Permission.ReadCases,
             People = [.. caseFile.Investigators.Select(each => each.PersonId)],
             Due = caseFile.DueAt(),
+        };
+
+    // The re-inspection has a clock of its own, and is not due when another step of the case is.
+    private static InboxEntry ReinspectionEntry(this Case caseFile, string step) =>
+        caseFile.OfficerEntry(step, WorkGroup.Visit) with
+        {
+            Due = caseFile.Rectification!.ReinspectBy is { } day ? BeijingTime.EndOf(day) : caseFile.DueAt(),
         };
 
     // An entry for the heads. Its due date is the deadline for deciding, not the party's last day to respond.

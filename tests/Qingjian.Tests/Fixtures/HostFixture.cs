@@ -104,7 +104,7 @@ public abstract class HostFixture(StorageKind kind) : IAsyncLifetime
             builder.Services.AddSingleton<EndpointDataSource>(_ => CompiledEndpoints.Share(app));
             builder.Services.AddSingleton(CompiledEndpoints.Description);
             builder.Services.AddSingleton(CompiledEndpoints.Json);
-            builder.Services.AddSingleton<IStartupFilter>(ActObserver.Start());
+            builder.Services.AddSingleton<IStartupFilter>(ActObserver.Start()).AddSingleton<IStartupFilter, RouteTimes>();
             builder.Services.AddProblemDetails(options => options.CustomizeProblemDetails += RefusalObserver.Record);
             InterpretedQueries.AddTo(builder.Services);
             add?.Invoke(builder.Services);

@@ -19,6 +19,10 @@ internal sealed record Rectification(string PaperId, string Content, DateOnly Du
 
     public DateOnly? ServedOn { get; init; }
 
+    /// <summary>The last day of the running clock of the re-inspection, for the inbox.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateOnly? ReinspectBy { get; init; }
+
     /// <summary>Beijing day for which the covert re-inspection is planned; never shown to the party.</summary>
     public DateOnly? PlannedOn { get; init; }
     public DateOnly? ReinspectedOn { get; init; }

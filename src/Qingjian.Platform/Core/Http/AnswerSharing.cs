@@ -33,17 +33,29 @@ internal sealed class AnswerSharing(KeptAnswers keptAnswers, IConfiguration sett
         }
     }
 
+    /// <summary>Runs a part of the present request as another caller, who shares answers if the request does.</summary>
+    public static async Task<T> RunAs<T>(Caller caller, IServiceProvider services, Func<Task<T>> work)
+    {
+        var request = CurrentRequest.Value = Current is { } outer && MayShare(caller) ? new(outer.Kept, caller, services) : null;
+        try
+        {
+            return await work();
+        }
+        finally
+        {
+            request?.Ended = true;
+        }
+    }
+
     private Request? CreateRequest(HttpContext http) =>
         HttpMethods.IsGet(http.Request.Method)
         && http.Request.Headers.Authorization.Count == 0
-        && http.RequestServices.GetRequiredService<CallerContext>()
-            is {
-                Segment: null,
-                OpenedId: null,
-                Current: { Role: not null, Granted: null, EnterpriseId: null, IsOutside: false, SeesOnlyOwnReports: false } caller
-            }
+        && http.RequestServices.GetRequiredService<CallerContext>() is { Segment: null, OpenedId: null, Current: var caller }
+        && MayShare(caller)
             ? new(keptAnswers, caller, http.RequestServices)
             : null;
+
+    private static bool MayShare(Caller caller) => caller is { Role: not null, Granted: null, EnterpriseId: null, IsOutside: false, SeesOnlyOwnReports: false };
 
     internal sealed record Request(KeptAnswers Kept, Caller Caller, IServiceProvider Services)
     {

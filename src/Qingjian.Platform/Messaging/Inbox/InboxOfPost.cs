@@ -1,4 +1,5 @@
 using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
 using Qingjian.Platform.Core.Workflows;
 
 namespace Qingjian.Platform.Messaging.Inbox;
@@ -17,6 +18,6 @@ public static class InboxOfPost
     {
         await using var scope = scopes.CreateAsyncScope();
         scope.ServiceProvider.GetRequiredService<CallerContext>().Current = post;
-        return await read(scope.ServiceProvider.GetRequiredService<WholeInbox>());
+        return await AnswerSharing.RunAs(post, scope.ServiceProvider, () => read(scope.ServiceProvider.GetRequiredService<WholeInbox>()));
     }
 }

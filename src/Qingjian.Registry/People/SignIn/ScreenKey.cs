@@ -26,7 +26,11 @@ internal static class ScreenKey
     {
         var screen = app.MapGroup(Address).WithTags("screen");
         screen.MapGet("/area", ShowArea).Requires(Permission.ReadDuty).WithSummary("驾驶舱：所显示的地区");
-        screen.MapPost("/key", IssueKey).Requires(Permission.WatchCrews).WithMetadata(Reauthentication.ByPolicy).WithSummary("为本浏览器签发驾驶舱的常驻显示密钥");
+        screen
+            .MapPost("/key", IssueKey)
+            .Requires(Permission.WatchCrews)
+            .WithMetadata(Reauthentication.ByPolicy)
+            .WithSummary("为本浏览器签发驾驶舱的常驻显示密钥");
         screen.MapDelete("/key", RevokeKey).Requires(Permission.ReadDuty).WithSummary("撤销驾驶舱的常驻显示密钥");
     }
 

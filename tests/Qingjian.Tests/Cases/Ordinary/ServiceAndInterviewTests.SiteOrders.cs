@@ -11,6 +11,7 @@ using Qingjian.Platform.Core.Storage;
 using Qingjian.Platform.Core.Workflows;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
+using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;
 
@@ -43,7 +44,8 @@ public abstract partial class ServiceAndInterviewTests
         await story.ToServed();
         (await story.Leader.Read(path)).GetProperty("thing").Text("state").ShouldBe("inCase");
         $"{(await story.Clock("daily_reinspection"))["dueOn"]}".ShouldBe("2026-10-09");
-        (await story.Leader.Read("/api/workbench/team?step=复查")).ToString().ShouldContain(story.Case);
+        var recheck = (await story.Leader.Read("/api/workbench/team?step=复查")).GetProperty("items").EnumerateArray().Single(row => row.Id() == story.Case);
+        recheck.GetProperty("dueAt").GetDateTimeOffset().ShouldBe(BeijingTime.EndOf(new(2026, 10, 9)));
         var decision = await Words(story, await story.Paper("DOC25"));
         decision.ShouldContain($"我局已于2026年9月9日向你（单位）送达《责令改正违法行为决定书》（{sent["number"]}），责令于2026年9月24日前改正。");
         decision.ShouldNotContain("立即改正上述违法行为");

@@ -44,6 +44,7 @@ public abstract class SharedAnswerTests(HostFixture host)
         "/api/overview/today",
         "/api/overview/areas",
         "/api/readings/latest",
+        "/api/session/waiting",
     ];
 
     [Fact]
@@ -57,8 +58,11 @@ public abstract class SharedAnswerTests(HostFixture host)
             colleague = await host.As(Role.EnforcementOfficer),
             stranger = await host.As(Role.BureauLeader),
             guest = await host.As(Role.EnforcementOfficer, "611026", personId: "guest-of-task"),
-            neighbour = await host.As(Role.EnforcementOfficer, "611026");
+            neighbour = await host.As(Role.EnforcementOfficer, "611026", personId: "also-dispatches"),
+            otherPost = await host.As(Role.EnforcementLead, personId: "also-dispatches");
+        await Register(lead, scene);
         await Compare();
+        (await AsPage(neighbour, "/api/session/waiting")).AsArray().ShouldHaveSingleItem();
 
         var special = new
         {

@@ -15,29 +15,15 @@ public sealed record StampingChanged(string Id);
 /// <summary>Keeps open requests up to date: at once upon an event, and on a schedule for changes that raise no event, such as the end of a post.</summary>
 [StoredName("WatchStampRequests")]
 [Job("整理待办的用印申请")]
-internal sealed class WatchStampRequests(
-    PlatformDb db,
-    Workflow<StampRequest> workflow,
-    Workflow<Countersignature> signatures,
-    StampRouting routing,
-    PdfConverter converter
-) : IRecurringJob, IHandle<StampingChanged>
+internal sealed class WatchStampRequests(PlatformDb db, Workflow<StampRequest> workflow, Workflow<Countersignature> signatures, StampRouting routing)
+    : IRecurringJob,
+        IHandle<StampingChanged>
 {
     public static readonly TimeSpan Interval = TimeSpan.FromMinutes(2);
-    private const int MaxPreconverted = 20;
 
     public Task HandleEvent(StampingChanged message, CancellationToken ct) => RefreshRequests(message.Id, ct);
 
-    public async Task Run(CancellationToken ct)
-    {
-        await RefreshRequests(sealOrOwnerId: null, ct);
-        // Converts papers in advance, so that the keeper need not wait for LibreOffice. If this fails, the keeper sees the reason when stamping.
-        var newest = workflow.All.Where(each => StampRequest.OpenStates.Contains(each.State)).OrderByDescending(each => each.AskedAt).Take(MaxPreconverted);
-        await converter.Convert(
-            await db.Set<PaperFile>().Where(file => newest.Select(each => each.PaperId).Contains(file.PaperId)).Select(file => file.Docx).ToListAsync(ct),
-            ct
-        );
-    }
+    public Task Run(CancellationToken ct) => RefreshRequests(sealOrOwnerId: null, ct);
 
     private async Task RefreshRequests(string? sealOrOwnerId, CancellationToken ct)
     {

@@ -2,6 +2,8 @@ using Qingjian.Platform.Core.Storage;
 using Qingjian.Platform.Documents.Papers.Numbers;
 using Qingjian.Platform.Documents.Papers.Templates;
 using Qingjian.Platform.Files.EvidenceLog.Checks;
+using Qingjian.Platform.Operations.Schedule;
+using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Platform.Documents.Papers.Issuing;
 
@@ -15,8 +17,10 @@ internal static class PapersModule
             .AddSingleton(all => new PdfConverter(
                 all.GetRequiredService<MainDatabase>(),
                 all.GetRequiredService<PaperFaces>(),
-                all.GetRequiredService<FontFiles>()
+                all.GetRequiredService<FontFiles>(),
+                all.GetRequiredService<DataKeys>()
             ))
+            .AddRecurring<ConvertNewPapers>(ConvertNewPapers.Interval)
             .AddSingleton<PaperFaces>()
             .AddSingleton<FontFiles>()
             .AddScoped<OwnAgency>()

@@ -1,10 +1,11 @@
 using System.Diagnostics;
 using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Platform.Documents.Papers.Issuing;
 
 /// <summary>Converts DOCX to PDF with LibreOffice, run headless as a separate process with a time limit. Results are cached by digest, so each paper is
-/// converted once.</summary>
+/// converted once. The cache is encrypted, as the papers are.</summary>
 public sealed class PdfConverter : IDisposable
 {
     // PDF/A-2b, the form for archives, takes no longer than a plain PDF. LibreOffice reads this option from 7.4 on.
@@ -20,11 +21,13 @@ public sealed class PdfConverter : IDisposable
     private readonly MainDatabase database;
     private readonly PaperFaces faces;
     private readonly FontFiles fonts;
+    private readonly DataKeys keys;
 
     // One conversion at a time: LibreOffice locks its profile and takes a whole core.
     private readonly SemaphoreSlim mutex = new(1);
 
-    internal PdfConverter(MainDatabase database, PaperFaces faces, FontFiles fonts) => (this.database, this.faces, this.fonts) = (database, faces, fonts);
+    internal PdfConverter(MainDatabase database, PaperFaces faces, FontFiles fonts, DataKeys keys) =>
+        (this.database, this.faces, this.fonts, this.keys) = (database, faces, fonts, keys);
 
     /// <summary>The PDF bytes, or why there are none: LibreOffice or a Chinese font is missing, or the conversion took longer than 60 s.</summary>
     public async Task<Outcome<byte[]>> Convert(byte[] docx, string sha256, CancellationToken ct) =>
@@ -48,7 +51,7 @@ public sealed class PdfConverter : IDisposable
             return why;
         var made = new List<byte[]>();
         foreach (var (_, sha256) in papers)
-            made.Add(await File.ReadAllBytesAsync(CachePath(sha256), ct));
+            made.Add(ColumnCipher.Decrypt(await File.ReadAllBytesAsync(CachePath(sha256), ct)));
         return made;
     }
 
@@ -95,10 +98,10 @@ public sealed class PdfConverter : IDisposable
                 var pdfPath = Path.ChangeExtension(source, ".pdf");
                 if (!File.Exists(pdfPath))
                     return Refusal.Of("pdf-failed", "生成 PDF 失败，请下载 Word 文档，并告知系统管理员检查 LibreOffice。");
-                // The temporary folder may be on another disk, so the file is copied and then renamed. Nobody may read a partial copy.
+                // The file is written and then renamed, because nobody may read a partial copy.
                 var cachePath = CachePath(Path.GetFileNameWithoutExtension(source));
                 var part = $"{cachePath}.{NewId.Make()}.part";
-                File.Copy(pdfPath, part);
+                await File.WriteAllBytesAsync(part, keys.Newest!.Encrypt(await File.ReadAllBytesAsync(pdfPath, ct)), ct);
                 File.Move(part, cachePath, overwrite: true);
             }
             return null;
