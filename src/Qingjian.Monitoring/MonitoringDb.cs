@@ -68,6 +68,7 @@ internal sealed class MonitoringDb(DbContextOptions<MonitoringDb> options, Calle
         modelBuilder.Entity<Outage>();
         modelBuilder.Entity<OutageRecount>();
         modelBuilder.Entity<LoggerEnrolment>();
+        AmountRows.MapFunctions(modelBuilder);
         RelayTables.Map(modelBuilder);
         DeviceTables.Map(modelBuilder);
         JudgingTables.Map(modelBuilder);

@@ -54,6 +54,11 @@ internal sealed class AmountRows(MonitoringDb db, ISources sources, IDivisions d
 {
     private const int RecentDayCount = 30;
 
+    public static void MapFunctions(ModelBuilder model) => model.HasDbFunction(() => Substring(default, 0, 0)).HasName("substr").IsBuiltIn();
+
+    // A part of a day as it is stored, yyyy-MM-dd. Only the database runs it.
+    private static string Substring(DateOnly day, int start, int length) => throw new NotSupportedException();
+
     /// <summary>Current results, as a query that can be narrowed. The flow is no amount of a pollutant and is left out.</summary>
     public IQueryable<DayAmount> QueryDays(DateOnly from, DateOnly to, string? division)
     {
@@ -98,6 +103,9 @@ internal sealed class AmountRows(MonitoringDb db, ISources sources, IDivisions d
         last = until < last ? until.Value : last;
         var (first, month, recent) = (new DateOnly(year, 1, 1), new DateOnly(last.Year, last.Month, 1), last.AddDays(1 - RecentDayCount));
         var rows = QueryDays(first, last, division).WhereEquals(row => row.Factor, factor).WhereEquals(row => row.EnterpriseId, enterpriseId);
+        // The days already lie within the year. Naming it as the index does lets the database use that index.
+        var yearText = $"{year}";
+        rows = rows.Where(row => Substring(row.Day, 1, 4) == yearText);
         // The recent sums are queried separately from those of the year, so that the day of each of the year's rows need not be compared four times.
         var since = month < recent ? month : recent;
         var recentSums = await rows.Where(row => row.Day >= since)

@@ -21,8 +21,6 @@ internal sealed class LateExceedanceInbox(MonitoringDb db, IOptions<JudgementOpt
         var late = await db
             .Verdicts.Where(v => v.Reason == "exceeded" && v.JudgedAt > since && v.SupersededAt == null && v.StartAt < before)
             .Where(v => !db.Orders.Any(o => o.OutletId == v.OutletId && o.Factor == v.Factor && o.FromAt <= v.StartAt && v.StartAt < o.ToAt))
-            .OrderBy(v => v.StartAt)
-            .ThenBy(v => v.Id)
             .Select(v => new
             {
                 v.Id,
@@ -33,6 +31,8 @@ internal sealed class LateExceedanceInbox(MonitoringDb db, IOptions<JudgementOpt
             })
             .ToListAsync(ct);
         late.RemoveAll(v => v.JudgedAt - v.StartAt.AddHours(v.Period == LimitPeriod.Day ? 24 : 1) <= within);
+        // Asked for this order, SQLite reads the verdicts of all years.
+        late = [.. late.OrderBy(v => v.StartAt).ThenBy(v => v.Id, StringComparer.Ordinal)];
         if (late.Count == 0)
             return InboxSlice.Empty;
         var firms = late.Select(v => v.EnterpriseName).Distinct().ToList();

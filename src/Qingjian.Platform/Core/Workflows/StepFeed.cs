@@ -35,14 +35,13 @@ public sealed class StepFeed
     /// <param name="until">Exclusive.</param>
     /// <param name="types">Entity types that the caller may read.</param>
     /// <param name="ct">Cancels.</param>
-    public Task<List<EntityMoved>> ListBetween(long from, long until, IReadOnlyCollection<string> types, CancellationToken ct)
+    public async Task<List<EntityMoved>> ListBetween(long from, long until, IReadOnlyCollection<string> types, CancellationToken ct)
     {
         var (area, first) = (db.Caller.Division, from);
-        return (
+        var steps = await (
             from entry in db.Evidence
             where entry.LogIndex >= first && entry.LogIndex < until
             from step in db.Set<Step>().Where(each => each.ObjectId == entry.ObjectId && each.EntryId == entry.Id)
-            where types.Contains(step.ObjectType)
             from entity in db.Set<TurnRow>().Where(each => each.ObjectType == step.ObjectType && each.ObjectId == step.ObjectId && each.Ordinal == 0)
             where entity.Division.StartsWith(area)
             orderby entry.LogIndex, step.Position
@@ -52,5 +51,7 @@ public sealed class StepFeed
                 Path = entity.Path,
             }
         ).ToListAsync(ct);
+        // With the types in the query, SQLite begins with all entities of those types instead of the range of the log.
+        return steps.FindAll(step => types.Contains(step.Kind));
     }
 }

@@ -14,7 +14,7 @@ namespace Qingjian.Tests.Platform.Papers;
 public sealed class ConvertNewPapersTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     [Fact]
-    public async Task The_papers_of_the_last_day_are_converted_in_advance_and_kept_encrypted()
+    public async Task The_papers_of_the_last_day_are_converted_in_advance_and_kept_encrypted_for_half_a_year()
     {
         var story = await CaseStory.Begin(host);
         await story.ToInvestigation();
@@ -22,19 +22,31 @@ public sealed class ConvertNewPapersTests(SqliteHost host) : IClassFixture<Sqlit
         story.Day(10, 30);
         var fresh = await Issue(story);
 
-        await host.InScope(async all =>
+        var converter = host.Services.GetRequiredService<PdfConverter>();
+        await RunJob();
+        (converter.IsCached(old.DocxSha256), converter.IsCached(fresh.DocxSha256)).ShouldBe((false, true));
+
+        var folder = host.Services.GetRequiredService<MainDatabase>().Folder;
+        (await File.ReadAllTextAsync(Path.Combine(folder, "pdf", $"{fresh.DocxSha256}.pdf"))).ShouldNotContain("%PDF");
+        var file = await host.InScope(all => all.GetRequiredService<PlatformDb>().Set<PaperFile>().SingleAsync(each => each.PaperId == fresh.Id));
+        (await converter.Convert(file.Docx, fresh.DocxSha256, default)).Try(out var pdf, out _).ShouldBeTrue();
+        BoundFile.CountPages(pdf!).ShouldBe(1);
+
+        foreach (var (days, kept) in new[] { (182, true), (2, false) })
+        {
+            host.Clock.Advance(TimeSpan.FromDays(days));
+            var later = await Issue(story);
+            await RunJob();
+            (converter.IsCached(fresh.DocxSha256), converter.IsCached(later.DocxSha256)).ShouldBe((kept, true));
+        }
+    }
+
+    private Task<bool> RunJob() =>
+        host.InScope(async all =>
         {
             await all.GetRequiredService<ConvertNewPapers>().Run(default);
-            var converter = all.GetRequiredService<PdfConverter>();
-            (converter.IsCached(old.DocxSha256), converter.IsCached(fresh.DocxSha256)).ShouldBe((false, true));
-
-            var stored = await File.ReadAllTextAsync(Path.Combine(all.GetRequiredService<MainDatabase>().Folder, "pdf", $"{fresh.DocxSha256}.pdf"));
-            stored.ShouldNotContain("%PDF");
-            var file = await all.GetRequiredService<PlatformDb>().Set<PaperFile>().SingleAsync(each => each.PaperId == fresh.Id);
-            (await converter.Convert(file.Docx, fresh.DocxSha256, default)).Try(out var pdf, out _).ShouldBeTrue();
-            return BoundFile.CountPages(pdf!).ShouldNotBeNull();
+            return true;
         });
-    }
 
     private Task<Paper> Issue(CaseStory story) =>
         host.InScope(async all =>

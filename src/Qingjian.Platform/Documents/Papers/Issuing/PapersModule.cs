@@ -18,7 +18,8 @@ internal static class PapersModule
                 all.GetRequiredService<MainDatabase>(),
                 all.GetRequiredService<PaperFaces>(),
                 all.GetRequiredService<FontFiles>(),
-                all.GetRequiredService<DataKeys>()
+                all.GetRequiredService<DataKeys>(),
+                all.GetRequiredService<TimeProvider>()
             ))
             .AddRecurring<ConvertNewPapers>(ConvertNewPapers.Interval)
             .AddSingleton<PaperFaces>()

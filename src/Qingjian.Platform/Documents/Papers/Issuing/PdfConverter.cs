@@ -5,7 +5,7 @@ using Qingjian.Platform.Operations.Secrets;
 namespace Qingjian.Platform.Documents.Papers.Issuing;
 
 /// <summary>Converts DOCX to PDF with LibreOffice, run headless as a separate process with a time limit. Results are cached by digest, so each paper is
-/// converted once. The cache is encrypted, as the papers are.</summary>
+/// converted once. The cache is encrypted, as the papers are, and keeps a PDF for half a year.</summary>
 public sealed class PdfConverter : IDisposable
 {
     // PDF/A-2b, the form for archives, takes no longer than a plain PDF. LibreOffice reads this option from 7.4 on.
@@ -14,6 +14,7 @@ public sealed class PdfConverter : IDisposable
     private static readonly TimeSpan BaseTimeout = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan TimeoutPerPaper = TimeSpan.FromSeconds(5);
 
+    private static readonly TimeSpan KeptFor = TimeSpan.FromDays(183);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
 
     // Setting up a LibreOffice profile takes a third of a conversion, so one profile is kept for the life of the program.
@@ -22,12 +23,14 @@ public sealed class PdfConverter : IDisposable
     private readonly PaperFaces faces;
     private readonly FontFiles fonts;
     private readonly DataKeys keys;
+    private readonly TimeProvider clock;
+    private DateOnly lastCleared;
 
     // One conversion at a time: LibreOffice locks its profile and takes a whole core.
     private readonly SemaphoreSlim mutex = new(1);
 
-    internal PdfConverter(MainDatabase database, PaperFaces faces, FontFiles fonts, DataKeys keys) =>
-        (this.database, this.faces, this.fonts, this.keys) = (database, faces, fonts, keys);
+    internal PdfConverter(MainDatabase database, PaperFaces faces, FontFiles fonts, DataKeys keys, TimeProvider clock) =>
+        (this.database, this.faces, this.fonts, this.keys, this.clock) = (database, faces, fonts, keys, clock);
 
     /// <summary>The PDF bytes, or why there are none: LibreOffice or a Chinese font is missing, or the conversion took longer than 60 s.</summary>
     public async Task<Outcome<byte[]>> Convert(byte[] docx, string sha256, CancellationToken ct) =>
@@ -46,13 +49,25 @@ public sealed class PdfConverter : IDisposable
         CancellationToken ct
     )
     {
-        var missing = papers.Where(paper => !File.Exists(CachePath(paper.Sha256))).DistinctBy(paper => paper.Sha256).ToList();
+        // What is there is read at once, because an old PDF may be deleted while the others are made.
+        var made = papers.Select(paper => IsCached(paper.Sha256) ? ReadCached(paper.Sha256) : null).ToList();
+        var missing = papers.Where((_, at) => made[at] is null).DistinctBy(paper => paper.Sha256).ToList();
         if (missing.Count > 0 && await Print(missing, printed => onProgress(papers.Count - missing.Count + printed), ct) is { } why)
             return why;
-        var made = new List<byte[]>();
-        foreach (var (_, sha256) in papers)
-            made.Add(ColumnCipher.Decrypt(await File.ReadAllBytesAsync(CachePath(sha256), ct)));
-        return made;
+        return papers.Select((paper, at) => made[at] ?? ReadCached(paper.Sha256)).ToList();
+    }
+
+    private byte[] ReadCached(string sha256) => ColumnCipher.Decrypt(File.ReadAllBytes(CachePath(sha256)));
+
+    // Each program has its own folder, and looks through it at the first conversion of a day.
+    private void DeleteOld(DirectoryInfo cache)
+    {
+        var now = clock.GetUtcNow();
+        if (lastCleared == BeijingTime.DayOf(now))
+            return;
+        lastCleared = BeijingTime.DayOf(now);
+        foreach (var file in cache.EnumerateFiles().Where(file => now - file.LastWriteTimeUtc > KeptFor))
+            file.Delete();
     }
 
     /// <summary>Deletes the cached PDF of a paper that could not be sealed, so that it is made again once the missing font is there.</summary>
@@ -92,7 +107,7 @@ public sealed class PdfConverter : IDisposable
                 );
             if (!await Run(soffice, work.FullName, sources, onProgress, ct))
                 return Refusal.Of("pdf-failed", "生成 PDF 超时或失败，请稍后再试；也可以下载 Word 文档。");
-            Directory.CreateDirectory(Path.Combine(database.Folder, "pdf"));
+            DeleteOld(Directory.CreateDirectory(Path.Combine(database.Folder, "pdf")));
             foreach (var source in sources)
             {
                 var pdfPath = Path.ChangeExtension(source, ".pdf");
@@ -102,6 +117,7 @@ public sealed class PdfConverter : IDisposable
                 var cachePath = CachePath(Path.GetFileNameWithoutExtension(source));
                 var part = $"{cachePath}.{NewId.Make()}.part";
                 await File.WriteAllBytesAsync(part, keys.Newest!.Encrypt(await File.ReadAllBytesAsync(pdfPath, ct)), ct);
+                File.SetLastWriteTimeUtc(part, clock.GetUtcNow().UtcDateTime);
                 File.Move(part, cachePath, overwrite: true);
             }
             return null;
