@@ -1,16 +1,12 @@
 <script setup lang="ts">
-import { ref, watch } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { get } from '@/api/client'
+import { entriesOf, place } from './entries'
 
-const route = useRoute()
-const entries = useRouter().getRoutes().filter(route => route.meta.site !== undefined).sort((a, b) => (a.meta.order ?? 0) - (b.meta.order ?? 0))
-/** The main pages are linked in the header; those for occasional checks are under 更多. */
-const [mainEntries, moreEntries] = [entries.filter(entry => entry.meta.site === 'head'), entries.filter(entry => entry.meta.site === 'more')]
-const isNavOpen = ref(false)
-const isMoreOpen = ref(false)
-const bureau = ref<string | null>()
-void get('/api/public/place').then(known => { bureau.value = known.bureau }, () => {})
+const [route, router, isNavOpen, isMoreOpen] = [useRoute(), useRouter(), ref(false), ref(false)]
+const bureau = computed(() => place.value?.bureau)
+void get('/api/public/place').then(known => { place.value = known }, () => {})
 watch(() => route.path, () => { isNavOpen.value = false })
 </script>
 
@@ -24,10 +20,9 @@ watch(() => route.path, () => { isNavOpen.value = false })
       </RouterLink>
       <button type="button" class="fold" :aria-expanded="isNavOpen" @click="isNavOpen = !isNavOpen">栏目</button>
       <nav aria-label="栏目" :class="{ open: isNavOpen }">
-        <RouterLink v-for="entry in mainEntries" :key="entry.path" :to="entry.path">{{ entry.meta.title }}</RouterLink>
+        <RouterLink v-for="entry in entriesOf(router, 'head')" :key="entry.path" :to="entry.path">{{ entry.meta.title }}</RouterLink>
         <details :open="isNavOpen" @toggle="event => { isMoreOpen = (event.target as HTMLDetailsElement).open }"><summary>更多</summary><div v-if="isMoreOpen">
-          <RouterLink v-for="entry in moreEntries" :key="entry.path"
-          :to="entry.path">{{ entry.meta.title }}</RouterLink></div></details>
+          <RouterLink v-for="entry in entriesOf(router, 'more')" :key="entry.path" :to="entry.path">{{ entry.meta.title }}</RouterLink></div></details>
       </nav>
     </header>
     <main><RouterView /></main>

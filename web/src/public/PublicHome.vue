@@ -7,6 +7,7 @@ import PublicCounties from '@/features/ambient/quality/PublicCounties.vue'
 import WarningBanners from '@/features/ambient/forecasts/WarningBanners.vue'
 import { useLoad } from '@/ui/useLoad'
 import { paperDate, plainText } from '@/ui/format'
+import { entriesOf, isOffered } from './entries'
 
 /** The public home page: how a nearby plant is doing and where to report pollution, then the latest decisions and random draws. */
 const router = useRouter()
@@ -14,7 +15,6 @@ const decisions = useLoad(() => get('/api/public/decisions', { page: 1, size: 3 
 const draws = useLoad(() => get('/api/public/draws', { page: 1, size: 3 }))
 const outlook = useLoad(() => get('/api/public/forecast'))
 const q = ref('')
-const moreEntries = router.getRoutes().filter(route => route.meta.site === 'more').sort((a, b) => (a.meta.order ?? 0) - (b.meta.order ?? 0))
 const hints: Record<string, string> = {
   '/announcements': '公开举行的听证，以公告方式送达的文书',
   '/typical-cases': '以案释法：案情、查处情况和启示',
@@ -36,11 +36,11 @@ const hints: Record<string, string> = {
 <template>
   <WarningBanners :warnings="outlook.data.value?.warnings ?? []" />
   <div class="hero">
-    <form role="search" @submit.prevent="router.push({ path: '/sources', query: { q } })">
+    <form v-if="isOffered('/sources')" role="search" @submit.prevent="router.push({ path: '/sources', query: { q } })">
       <h1>企业排放查询</h1>
       <div><input v-model="q" type="search" aria-label="查企业" placeholder="企业名称、区县或行业"><button type="submit">查企业</button></div>
     </form>
-    <section><h2>环境污染投诉举报</h2><RouterLink to="/complaint" class="tell">投诉举报，无需注册</RouterLink></section>
+    <section><component :is="isOffered('/sources') ? 'h2' : 'h1'">环境污染投诉举报</component><RouterLink to="/complaint" class="tell">投诉举报，无需注册</RouterLink></section>
   </div>
   <PublicCounties />
   <div class="two">
@@ -62,7 +62,7 @@ const hints: Record<string, string> = {
   </div>
   <h2>核对和查询</h2>
   <div class="ways">
-    <RouterLink v-for="entry in moreEntries" :key="entry.path" :to="entry.path" class="card way"><b>{{ entry.meta.title }}</b><span
+    <RouterLink v-for="entry in entriesOf(router, 'more')" :key="entry.path" :to="entry.path" class="card way"><b>{{ entry.meta.title }}</b><span
       class="hint">{{ hints[entry.path] }}</span></RouterLink>
   </div>
 </template>

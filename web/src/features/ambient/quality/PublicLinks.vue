@@ -1,14 +1,12 @@
 <script setup lang="ts">
-import { useRouter } from 'vue-router'
+import { isOffered } from '@/public/entries'
 
 /** The public pages on the environment share one entry in the head of the site. */
-const knownPaths = new Set(useRouter().getRoutes().map(route => route.path))
-const pages = ([['/air', '空气'], ['/water', '河流'], ['/forecast', '预报'], ['/quality-bulletins', '排名和通报'], ['/exceedances', '超标企业']] as const)
-  .filter(([path]) => knownPaths.has(path))
+const pages = [['/air', '空气'], ['/water', '河流'], ['/forecast', '预报'], ['/quality-bulletins', '排名和通报'], ['/exceedances', '超标企业']] as const
 </script>
 
 <template>
-  <nav aria-label="环境质量"><RouterLink v-for="[path, word] in pages" :key="path" :to="path">{{ word }}</RouterLink></nav>
+  <nav aria-label="环境质量"><RouterLink v-for="[path, word] in pages.filter(([one]) => isOffered(one))" :key="path" :to="path">{{ word }}</RouterLink></nav>
 </template>
 
 <style scoped>
