@@ -1,6 +1,6 @@
 import { flushPromises, mount } from '@vue/test-utils'
 import { expect, it, vi } from 'vitest'
-import { defineComponent, h, ref } from 'vue'
+import { defineComponent, h, KeepAlive, ref } from 'vue'
 import ActionDialog from './ActionDialog.vue'
 import FormDrawer from './FormDrawer.vue'
 import FormPage from './FormPage.vue'
@@ -50,5 +50,20 @@ it.each(Object.entries(boxes))('%s closes at once when nothing was typed, and as
   await flushPromises()
   expect(open.value).toBe(false)
   vi.mocked(confirmAction).mockClear()
+  shown.unmount()
+})
+
+it.each(Object.entries(boxes))('%s goes with its page, but stays and asks before a reload once something was typed', async (_, draw) => {
+  const [open, inFront] = [ref(true), ref(true)]
+  const Page = defineComponent(() => () => draw(open))
+  const shown = mount(() => h(KeepAlive, [inFront.value ? h(Page) : h('p')]), { attachTo: document.body })
+  for (const text of ['', '群众反映']) {
+    open.value = inFront.value = true
+    await flushPromises()
+    if (text) await type(text)
+    inFront.value = false
+    await flushPromises()
+    expect([open.value, !window.dispatchEvent(new Event('beforeunload', { cancelable: true }))]).toEqual([Boolean(text), Boolean(text)])
+  }
   shown.unmount()
 })

@@ -1,5 +1,4 @@
 <script setup lang="ts" generic="Model extends object">
-import { computed } from 'vue'
 import FormPage from './FormPage.vue'
 import { useClosing } from './uploads'
 
@@ -20,17 +19,16 @@ const slots = defineSlots<{ default?: () => unknown, /** What is read while the 
 const model = defineModel<Model>({ required: true })
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [] }>()
-const isOpen = computed({ get: () => open.value, set: now => { open.value = now } })
-const close = useClosing(() => { isOpen.value = false })
+const close = useClosing(() => { open.value = false })
 
 function onSaved() {
-  isOpen.value = false
+  open.value = false
   emit('done')
 }
 </script>
 
 <template>
-  <el-dialog v-model="isOpen" :title="title" :width="`min(${slots.beside ? (wide ? 1380 : 1280) : wide ? 752 : 620}px, ${slots.beside ? 96 : 94}vw)`"
+  <el-dialog v-model="open" :title="title" :width="`min(${slots.beside ? (wide ? 1380 : 1280) : wide ? 752 : 620}px, ${slots.beside ? 96 : 94}vw)`"
     top="5vh" append-to-body destroy-on-close :close-on-click-modal="false" :before-close="close">
     <p v-if="waiting" class="hint waiting" role="status">正在读取已有的内容…</p>
     <div v-else :class="{ beside: slots.beside, wide }">

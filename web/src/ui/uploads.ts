@@ -1,5 +1,6 @@
-import { computed, inject, onBeforeUnmount, provide, shallowReactive, type ComputedRef, type InjectionKey, type Ref } from 'vue'
+import { computed, inject, onBeforeUnmount, onDeactivated, provide, shallowReactive, type ComputedRef, type InjectionKey, type Ref } from 'vue'
 import { confirmAction } from './feedback'
+import { useUnloadWarning } from './useUnloadWarning'
 
 /** Files that the server or the form does not have yet. */
 export interface Pending {
@@ -43,8 +44,10 @@ export async function mayClose({ going, typed }: Pending) {
   return !typed || confirmAction('填写的内容尚未提交，关闭后将丢失。', '关闭')
 }
 
-/** Closing of a dialog, drawer or panel with a form: for its 取消 and for its `before-close`. */
-export function useClosing(close: () => void) {
+/** Closing of a dialog, drawer or panel with a form: for its 取消 and for its `before-close`. One that `floats` goes with its page, unless it holds input. */
+export function useClosing(close: () => void, floats = true) {
   const pending = gatherUploads()
+  useUnloadWarning(() => pending.value.typed > 0)
+  onDeactivated(() => { if (floats && !Object.values(pending.value).some(Boolean)) close() })
   return async () => { if (await mayClose(pending.value)) close() }
 }

@@ -18,7 +18,7 @@ const blank = () => ({ kind: '', from: '', to: '', factors: [] as string[], reas
 const model = ref(blank())
 // Resets the upload field: a file that is still uploading belongs to the abandoned mark, not to the next mark.
 const uploadKey = ref(0)
-const close = useClosing(() => { uploadKey.value++; emit('clear') })
+const close = useClosing(() => { uploadKey.value++; emit('clear') }, false)
 // The pickers show and accept Beijing time, whatever the computer's time zone.
 const clockOf = (at: number) => `${minuteText(at)}:00`
 const instantOf = (clock: string) => `${clock.replace(' ', 'T')}+08:00`
