@@ -17,7 +17,7 @@ import { byKind, gather, headlineOf, isLate, plainSection } from './rows'
 import SideCards from './SideCards.vue'
 import SigningSections from './SigningSections.vue'
 import SignTogether from './SignTogether.vue'
-import { useSigning } from './useSigning'
+import { routineOf, useSigning } from './useSigning'
 import WorkFinder from './WorkFinder.vue'
 import WorkSections from './WorkSections.vue'
 
@@ -109,7 +109,7 @@ function moveFocus(event: Event, among: string, offset: number) {
       </LoadState>
     </section>
     <aside :class="{ wide: session.post?.enterpriseId || (session.may('reviewData') && !isHead) }">
-      <SignTogether v-if="signing.rows.length || signing.leftOut.length" :signing="signing" />
+      <SignTogether v-if="signing.rows.some(routineOf) || signing.leftOut.length" :signing="signing" />
       <FirmCards v-if="session.post?.enterpriseId" />
       <SideCards v-else-if="session.may('readCases')" :trips="trips.data.value" :uncounted="uncounted.data.value" />
     </aside>
