@@ -59,7 +59,7 @@ async function noteSecrecy() {
         <dt>查询码</dt><dd><b class="code">{{ codesGiven.get(one.id) }}</b> <span class="hint">查询码仅显示一次，举报人可凭此码在公开网站查询进度</span></dd>
       </template>
       <template v-if="isSealed || !one.importedOn">
-        <dt>举报人</dt><dd>{{ isSealed ? '已封存，查看须填写用途，系统将予以记录' : '本系统未登记姓名和电话；转办工单请到来源平台查看' }}</dd>
+        <dt>举报人</dt><dd>{{ !isSealed ? '本系统未登记姓名和电话；转办工单请到来源平台查看' : session.may('triageClues') ? '已封存，查看须填写用途，系统将予以记录' : '已封存，当前岗位无权查看' }}</dd>
       </template>
     </dl>
     <LookAtInformant v-if="session.may('triageClues') && isSealed" :id="one.id" of="complaints" :files="beside.files" class="look" />

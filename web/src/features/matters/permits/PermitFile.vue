@@ -50,7 +50,7 @@ const missedDue = computed(() => load.data.value?.duties.flatMap(duty => duty.du
             <h1 v-else-if="missingPermit">{{ missingPermit.lack === 'needed'
               || missingPermit.lack === 'depends' ? '档案中无许可证，请核实是否应当持证。' : words.PermitLack[missingPermit.lack].word }}</h1>
             <h1 v-else-if="missedDue">{{ plainText(missedDue.title) }}<em>逾期未完成</em></h1>
-            <h1 v-else>排污许可执行情况</h1>
+            <h1 v-else>{{ data.number || data.level ? '排污许可执行情况' : '档案中尚未登记排污许可证' }}</h1>
             <p class="in-row-wide muted small-text">
               <RouterLink :to="`/sources/${id}`"><b>{{ plainText(data.name) }}</b></RouterLink>
               <span v-if="data.number">{{ data.number }}</span><span v-if="data.level">{{ data.level }}</span>

@@ -154,7 +154,7 @@ async function runAction(key: string) {
               {{ one.number }}</RouterLink></template>
           </p>
           <div v-if="data.stages.length" class="stages">
-            <span v-for="stage in data.stages" :key="stage.from"><b>{{ hoursText(stage.hours) }}</b>{{ taskStates[stage.state].word }}</span>
+            <span v-for="stage in data.stages" :key="stage.from"><b>{{ hoursText(stage.hours) }}</b>“{{ taskStates[stage.state].word }}”用时</span>
           </div>
         </template>
         <template #section-clues>

@@ -32,7 +32,7 @@ const areaText = (one: Subscription) => divisions.nameOf(one.area.padEnd(6, '0')
   <LoadState :load="load" :rows="2">
     <template #default="{ data }">
       <EmptyState v-if="data.subscriptions.length === 0" kind="empty" title="暂无订阅"
-        :detail="administrator ? '个人在“消息订阅”中自行订阅；工作群的机器人在此订阅。' : '选择邮件或短信通道并填写地址，即可在出现新的督办、退回、升级时收到提醒。'" />
+        :detail="administrator ? '个人在“消息订阅”中自行订阅；工作群的机器人在此订阅。' : '选择邮件或短信通道并填写地址，即可收到新的待办、签批和办理结果的提醒。'" />
       <table v-else class="rows ruled">
         <thead>
           <tr>
