@@ -1,7 +1,7 @@
 <script setup lang="ts" generic="Row">
 import { Download, Grid, Printer, Refresh } from '@element-plus/icons-vue'
-import { computed, ref } from 'vue'
-import { perform } from '../feedback'
+import { computed } from 'vue'
+import { useBusy } from '../feedback'
 import type { Column } from './columns'
 
 const props = defineProps<{
@@ -13,27 +13,16 @@ const props = defineProps<{
 const emit = defineEmits<{ reload: [], restore: [] }>()
 const shown = defineModel<string[]>('shown', { required: true })
 const density = defineModel<'default' | 'small'>('density', { required: true })
-const saving = ref(false)
-const printing = ref(false)
+const [{ busy: saving, run: runSaving }, { busy: printing, run: runPrinting }] = [useBusy(), useBusy()]
 
 // The first column names the row and is always shown.
 const choices = computed(() => props.columns.slice(1))
 
-async function exportAs(choice: 'xlsx' | 'csv' | 'shown') {
-  saving.value = true
-  await perform(() => props.save(choice === 'csv' ? 'csv' : 'xlsx', choice === 'shown'))
-  saving.value = false
-}
+const exportAs = (choice: 'xlsx' | 'csv' | 'shown') => runSaving(() => props.save(choice === 'csv' ? 'csv' : 'xlsx', choice === 'shown'))
 
 function restore() {
   emit('restore')
   density.value = 'default'
-}
-
-async function printAll() {
-  printing.value = true
-  await perform(props.print)
-  printing.value = false
 }
 </script>
 
@@ -48,7 +37,7 @@ async function printAll() {
       </el-dropdown-menu>
     </template>
   </el-dropdown>
-  <el-button :icon="Printer" aria-label="打印" title="打印" :loading="printing" :disabled="total === 0" @click="printAll" />
+  <el-button :icon="Printer" aria-label="打印" title="打印" :loading="printing" :disabled="total === 0" @click="runPrinting(print)" />
   <el-button :icon="Refresh" aria-label="刷新" title="刷新" @click="emit('reload')" />
   <el-popover trigger="click" :width="220" placement="bottom-end">
     <template #reference><el-button :icon="Grid" aria-label="列与行距" title="列与行距" /></template>

@@ -7,7 +7,7 @@ import { useSession } from '@/frame/session'
 import FileUpload from '@/ui/FileUpload.vue'
 import FormField from '@/ui/FormField.vue'
 import FormPage from '@/ui/FormPage.vue'
-import { perform } from '@/ui/feedback'
+import { useBusy } from '@/ui/feedback'
 import StateTag from '@/ui/StateTag.vue'
 import { plainText } from '@/ui/format'
 import { optionsOf } from '@/ui/tone'
@@ -24,7 +24,7 @@ interface Model {
 }
 const model = ref<Model>({ title: '', issuer: '', document: '', firstDay: '', files: [], text: '', formula: '' })
 const lines = shallowRef<Line[]>()
-const [isImported, busy] = [ref(false), ref(false)]
+const [isImported, { busy, run }] = [ref(false), useBusy()]
 const fateFilter = ref<Line['fate'] | ''>('')
 const openedLine = ref<Line>()
 watch(model, () => { lines.value = undefined }, { deep: true })
@@ -44,9 +44,7 @@ async function send(preview: boolean) {
   ;[isImported.value, fateFilter.value] = [!preview, '']
 }
 async function runImport() {
-  busy.value = true
-  await perform(() => send(false), '已导入')
-  busy.value = false
+  await run(() => send(false), '已导入')
 }
 const check = (now: Model) => ({ firstDay: now.firstDay ? undefined : ['请填写施行日期'] })
 const count = (...fates: Line['fate'][]) => lines.value?.filter(line => fates.includes(line.fate)).length ?? 0

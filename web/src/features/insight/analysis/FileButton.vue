@@ -1,15 +1,10 @@
 <script setup lang="ts">
-import { ref } from 'vue'
-import { perform } from '@/ui/feedback'
+import { useBusy } from '@/ui/feedback'
 
 /** 导出, as a document or as a workbook. */
 const props = defineProps<{ save: (format: 'docx' | 'xlsx') => Promise<void> }>()
-const busy = ref(false)
-async function exportAs(format: 'docx' | 'xlsx') {
-  busy.value = true
-  await perform(() => props.save(format))
-  busy.value = false
-}
+const { busy, run } = useBusy()
+const exportAs = (format: 'docx' | 'xlsx') => run(() => props.save(format))
 </script>
 
 <template>

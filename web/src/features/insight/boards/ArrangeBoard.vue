@@ -3,7 +3,7 @@ import { ArrowLeft, ArrowRight, Close, Edit } from '@element-plus/icons-vue'
 import { computed, nextTick, ref } from 'vue'
 import { words } from '@/api/words'
 import EmptyState from '@/ui/EmptyState.vue'
-import { perform } from '@/ui/feedback'
+import { useBusy } from '@/ui/feedback'
 import { reportUploads } from '@/ui/uploads'
 import BoardPiece from './BoardPiece.vue'
 import PieceDialog from './PieceDialog.vue'
@@ -49,11 +49,9 @@ const dragIndex = ref(-1)
 /** The index of the piece whose question is being edited. For a new piece it is one past the last index. */
 const editIndex = ref<number>()
 
-const busy = ref(false)
+const { busy, run } = useBusy()
 async function save() {
-  busy.value = true
-  if (await perform(() => boards.keep(editedBoard.value), '已保存')) emit('done')
-  busy.value = false
+  if (await run(() => boards.keep(editedBoard.value), '已保存')) emit('done')
 }
 </script>
 

@@ -1,18 +1,15 @@
 <script setup lang="ts">
-import { ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { call } from '@/api/client'
 import { useSession } from '@/frame/session'
-import { perform } from '@/ui/feedback'
+import { useBusy } from '@/ui/feedback'
 
 /** Creates a draft and opens it in the editor. The draft is empty, the next edition of a checklist, or an independent copy. */
 const props = defineProps<{ copyOf?: string, revisable?: boolean }>()
-const [session, router, busy] = [useSession(), useRouter(), ref(false)]
+const [session, router, { busy, run }] = [useSession(), useRouter(), useBusy()]
 
 async function createDraft(revises: boolean) {
-  busy.value = true
-  const draft = await perform(() => call('POST', '/api/checklists/drafts', { copyOf: props.copyOf ?? null, revises }))
-  busy.value = false
+  const draft = await run(() => call('POST', '/api/checklists/drafts', { copyOf: props.copyOf ?? null, revises }))
   if (draft) await router.push(`/checklists/${draft.id}/edit`)
 }
 </script>
