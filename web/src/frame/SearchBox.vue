@@ -76,7 +76,7 @@ useEventListener('keydown', onShortcut)
 <template>
   <button type="button" class="search-opener" @click="openSearch">
     <el-icon><Search /></el-icon>
-    <span class="words">搜企业、文号、功能或要办的事</span>
+    <span class="words">搜索<span>企业、文号、功能或要办的事</span></span>
     <kbd>{{ isApple ? '⌘' : 'Ctrl' }} K</kbd>
   </button>
   <el-dialog v-model="open" class="search-dialog" width="min(1000px, 94vw)" top="8px" :show-close="false" append-to-body aria-label="搜索"
@@ -160,7 +160,7 @@ kbd { font: 12px var(--mono); padding: 0 5px; border: 1px solid var(--line); bor
 .recent, .keys { border-top: 1px solid var(--line); }
 .keys { display: flex; justify-content: space-between; padding: var(--gap-2) 16px; }
 @media (max-width: 900px) {
-  kbd, .keys, .panes .preview, .search-line .hint { display: none; }
+  kbd, .words span, .keys, .panes .preview, .search-line .hint { display: none; }
   .panes { grid-template-columns: minmax(0, 1fr); }
 }
 </style>

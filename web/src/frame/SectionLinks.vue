@@ -17,4 +17,5 @@ const [{ here }, route] = [useMenu(), useRoute()]
 a { padding: 6px 0 3px; border-bottom: 2px solid transparent; color: var(--ink-2); text-decoration: none; }
 a:hover { color: var(--accent); }
 a[aria-current='page'], a.whole { border-color: var(--accent); color: var(--accent); font-weight: 600; }
+@media (max-width: 700px) { .section-links { flex-wrap: nowrap; overflow-x: auto; white-space: nowrap; } }
 </style>

@@ -29,5 +29,5 @@ li { padding: var(--gap-3) var(--gap-4); border-bottom: 1px solid var(--line); }
 .first { margin-bottom: 4px; font-size: 15px; font-weight: 600; overflow-wrap: anywhere; }
 .first :deep(.as-link) { font-weight: 600; white-space: normal; }
 dl { margin: 0; } dl > div { display: flex; gap: var(--gap-3); padding: 1px 0; font-size: 14px; }
-dt { flex: none; width: 84px; color: var(--ink-2); } dd { margin: 0; min-width: 0; overflow-wrap: anywhere; }
+dt { flex: none; min-width: 84px; max-width: 45%; color: var(--ink-2); } dd { margin: 0; min-width: 0; overflow-wrap: anywhere; }
 </style>

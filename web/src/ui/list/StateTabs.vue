@@ -35,4 +35,5 @@ button[aria-selected=true] { border-bottom-color: var(--accent); color: var(--ac
 .count.some { padding: 0 6px; border-radius: 9px; background: #eef1ef; color: var(--ink); font-weight: 600; }
 .count.near, .count.orange { background: #fbeec6; color: var(--near-text); }
 .count.bad { background: #f9dedb; color: var(--overdue-text); }
+@media (max-width: 700px) { .states { flex-wrap: nowrap; overflow-x: auto; white-space: nowrap; } }
 </style>

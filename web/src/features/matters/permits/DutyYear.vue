@@ -80,7 +80,7 @@ function describeDue(due: Due) {
       </span>
       <b :title="duty.article">{{ plainText(duty.name) }}</b>
       <span>
-        {{ due.period ? `${due.period}的，` : '' }}{{ dayText(due.dueOn) }} 前
+        {{ due.period ? `${due.period}：` : '' }}{{ dayText(due.dueOn) }}前
         <small>{{ plainText(due.remark) || duty.origin }}{{ due.remindedOn ? `；${dayName(due.remindedOn)}已提醒` : '' }}</small>
       </span>
       <span class="year">

@@ -44,7 +44,7 @@ function onCreated(id: string) {
 </script>
 
 <template>
-  <ListPage ref="list" name="sources" path="/api/sources" :states="states" search-for="名称片段、拼音首字母、信用代码、MN"
+  <ListPage ref="list" name="sources" path="/api/sources" :states="states" search-for="名称、拼音首字母、信用代码、MN"
     :shows="['name', 'condition', ...standingColumns, 'divisionName', 'industryName', 'risk', 'credit', 'tags', ...loggerColumns, 'permitNo', 'creditCode']"
     :looks="{
       industryName: { text: row => row.industryName || '未填' },
