@@ -12,7 +12,7 @@ import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
-import { plainText, shortText, toMillis } from '@/ui/format'
+import { dueText, plainText, shortText, toMillis } from '@/ui/format'
 import { now } from '../link/clock'
 import Icon from '../ui/Icon.vue'
 import Screen from '../ui/Screen.vue'
@@ -38,7 +38,7 @@ async function readBox() {
 }
 function toLine({ path, kind, step, title, dueAt, arrivedAt }: Schemas['InboxItem']) {
   const late = box.value !== 'done' && !!dueAt && toMillis(dueAt) < now()
-  return { path, step: step ? `${kind} · ${step}` : kind, title, late, when: dueAt ? `${late ? '已逾期，' : ''}期限 ${shortText(dueAt)}` : shortText(arrivedAt) }
+  return { path, step: step ? `${kind} · ${step}` : kind, title, late, when: dueAt ? `${late ? '已逾期，' : ''}期限 ${dueText(dueAt)}` : shortText(arrivedAt) }
 }
 const load = useLoad(readBox)
 useLive('inbox', () => void load.reload(), 3000)

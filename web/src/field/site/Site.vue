@@ -7,7 +7,7 @@ const chosenId = ref<string>()
 
 <script setup lang="ts">
 import { metresText } from '@/features/matters/tracks/outing'
-import { plainText, shortText } from '@/ui/format'
+import { dueText, plainText, shortText } from '@/ui/format'
 import { findPlace, here, metres } from '../link/place'
 import { isRefused, lettersOf, write } from '../sending/letters'
 import Icon from '../ui/Icon.vue'
@@ -102,7 +102,7 @@ function chooseTrip(id: string) {
           <div class="rows card">
             <button v-for="({ trip: one, leg }, at) in stops" :key="one.id" type="button" class="row" :aria-current="one === trip" @click="chooseTrip(one.id)">
               <b>{{ at + 1 }}</b>
-              <span class="grow"><b>{{ plainText(one.target) }}</b><span v-if="one.dueAt" class="hint">期限 {{ shortText(one.dueAt) }}</span></span>
+              <span class="grow"><b>{{ plainText(one.target) }}</b><span v-if="one.dueAt" class="hint">期限 {{ dueText(one.dueAt) }}</span></span>
               <span v-if="leg !== undefined">{{ metresText(leg) }}</span>
             </button>
           </div>
