@@ -20,11 +20,7 @@ const model = defineModel<Model>({ required: true })
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [] }>()
 const close = useClosing(() => { open.value = false })
-
-function onSaved() {
-  open.value = false
-  emit('done')
-}
+const onSaved = () => { open.value = false; emit('done') }
 </script>
 
 <template>

@@ -43,9 +43,7 @@ async function send(preview: boolean) {
   lines.value = await call('POST', '/api/discretion-tables/sheets', { ...head, rounding: roundings.get(rounding ?? ''), fileId: files[0]?.id, pasted, preview })
   ;[isImported.value, fateFilter.value] = [!preview, '']
 }
-async function runImport() {
-  await run(() => send(false), '已导入')
-}
+const runImport = () => run(() => send(false), '已导入')
 const check = (now: Model) => ({ firstDay: now.firstDay ? undefined : ['请填写施行日期'] })
 const count = (...fates: Line['fate'][]) => lines.value?.filter(line => fates.includes(line.fate)).length ?? 0
 const listedLines = computed(() => lines.value?.filter(line => !fateFilter.value || line.fate === fateFilter.value) ?? [])

@@ -7,7 +7,7 @@ import { loadIndustries, useChoices, type IndustryChoice } from '@/features/regi
 import { usePage } from '@/frame/usePage'
 import FormField from '@/ui/FormField.vue'
 import { recall, remember } from '@/ui/remembered'
-import { perform, confirmAction, showSuccess } from '@/ui/feedback'
+import { perform, confirmAction, showSuccess, useBusy } from '@/ui/feedback'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/format'
 import { copyOf, dependents, draftOf, formOf, itemsOf, move, reworded, type Draft } from './draft'
@@ -38,7 +38,7 @@ const openId = ref(itemsOf(draft.value)[0]?.id)
 const question = computed(() => itemsOf(draft.value).find(one => one.id === openId.value))
 const section = computed(() => draft.value.sections.find(one => one.items.some(item => item.id === openId.value)))
 const flaws = computed(() => props.content.flaws ?? [])
-const [busy, hasTriedSave] = [ref(false), ref(false)]
+const [{ busy, run }, hasTriedSave] = [useBusy(), ref(false)]
 
 const causes = useLoad(() => get('/api/checklists/causes'))
 const factors = useLoad(() => get('/api/factors'))
@@ -66,8 +66,7 @@ async function saveDraft() {
 }
 
 async function saveOrSubmit(submit: boolean) {
-  busy.value = true
-  await perform(async () => {
+  await run(async () => {
     await saveDraft()
     hasTriedSave.value = true
     if (!submit || flaws.value.length) return showSuccess(flaws.value.length ? `草稿已保存，还有 ${flaws.value.length} 处需要修改` : '草稿已保存')
@@ -76,7 +75,6 @@ async function saveOrSubmit(submit: boolean) {
     await router.push(`/checklists/${props.id}`)
     await page.close()
   })
-  busy.value = false
 }
 
 function duplicate() {

@@ -23,7 +23,7 @@ const formCameras = shallowRef(props.cameras)
 const hosts = computed(() =>
   [...new Set(formCameras.value.flatMap(camera => [camera.address, camera.snapshot]).flatMap(address => address?.split('/')[2] ?? []))])
 const httpsCameras = computed(() => props.cameras.filter(camera => [camera.address, camera.snapshot].some(address => /^https:/i.test(address ?? ''))))
-const isReading = ref(false)
+const { busy: isReading, run: runReading } = useBusy()
 const isTrustOpen = ref(false)
 const trust = ref({ ids: [] as string[], certificates: [] as { host: string, fingerprint: string }[] })
 
@@ -41,13 +41,11 @@ async function sendLogin(login: FormValues) {
 
 async function readCertificates() {
   const cameraIds = httpsCameras.value.map(camera => camera.id)
-  isReading.value = true
-  const certificates = await perform(async () => {
+  const certificates = await runReading(async () => {
     const byHost = new Map<string, typeof trust.value.certificates[number]>()
     for (const id of cameraIds) for (const each of await get(`/api/cameras/${id}/certificates`)) byHost.set(each.host, each)
     return [...byHost.values()]
   })
-  isReading.value = false
   if (!certificates) return
   trust.value = { ids: cameraIds, certificates }
   if (certificates.length) isTrustOpen.value = true
