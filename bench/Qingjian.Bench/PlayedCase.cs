@@ -23,6 +23,9 @@ internal sealed class PlayedCase(HttpClient officer, DateOnly today)
 
     public DateOnly Today => today;
 
+    /// <summary>Moves the acts of the next cases further into the past.</summary>
+    public static void SkipDays(int days) => Interlocked.Add(ref cases, days);
+
     public static async Task<PlayedCase> ToServed(CrowdInstallation installation, RegistryDb registry)
     {
         var pair = await Officers(registry);

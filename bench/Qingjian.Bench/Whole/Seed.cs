@@ -36,6 +36,8 @@ internal sealed record Seed(DateOnly Today, string ClosedCase, string OpenCase, 
     {
         await using var installation = await place.Open(scheduled: false);
         using var queries = new Queries(place);
+        // All copies have the day of the act on which their case was played, and a new case on that day would be compared with each of them.
+        PlayedCase.SkipDays(40);
         await PlayMatters(installation);
         await PlayMatters(installation);
     }
