@@ -16,11 +16,13 @@ namespace Qingjian.Tests.Judgement;
 /// <summary>Every law file brings worked examples; each runs here.</summary>
 public class WorkedExamplesTests
 {
+    private static readonly IReadOnlyList<LawFile> Files = [.. LawFolder.Read(LawFolder.Shipped)];
+
     public static TheoryData<string, int> Examples()
     {
         var data = new TheoryData<string, int>();
         var corrected = Law.Book.Rules.Select(rule => rule.Corrects).ToHashSet();
-        foreach (var file in LawFolder.Read(LawFolder.Shipped).Where(file => !corrected.Contains(file.Path)))
+        foreach (var file in Files.Where(file => !corrected.Contains(file.Path)))
         {
             using var json = JsonDocument.Parse(file.Bytes);
             for (var index = 0; index < json.RootElement.GetProperty("examples").GetArrayLength(); index++)
@@ -33,7 +35,7 @@ public class WorkedExamplesTests
     [MemberData(nameof(Examples))]
     public void The_example_holds(string path, int index)
     {
-        var file = LawFolder.Read(LawFolder.Shipped).Single(each => each.Path == path);
+        var file = Files.Single(each => each.Path == path);
         using var json = JsonDocument.Parse(file.Bytes);
         var root = json.RootElement;
         var example = root.GetProperty("examples")[index];
@@ -188,7 +190,7 @@ public class WorkedExamplesTests
     }
 
     [Fact]
-    public void Every_law_file_that_is_judged_by_brings_examples() => LawFolder.Read(LawFolder.Shipped).ShouldAllBe(file => HasExamples(file));
+    public void Every_law_file_that_is_judged_by_brings_examples() => Files.ShouldAllBe(file => HasExamples(file));
 
     private static bool HasExamples(LawFile file)
     {
@@ -329,7 +331,7 @@ public class WorkedExamplesTests
     private static void Provisional(JsonElement example)
     {
         var day = DateOnly.Parse(Text(example, "date"));
-        var unannounced = LawFolder.Read(LawFolder.Shipped).Where(file => file.Path != $"calendar/{day.Year}.json");
+        var unannounced = Files.Where(file => file.Path != $"calendar/{day.Year}.json");
         var found = Rulebook.Load(unannounced).Book.WithProvisionalYears(day.Year, day.Year).Calendar.FindDay(day)!.Value;
         found.IsWorkday.ShouldBe(example.GetProperty("workday").GetBoolean());
         found.Provisional.ShouldBeTrue();
