@@ -25,7 +25,11 @@ internal sealed record Mutant(SyntaxNode Node, string Change, Func<string, strin
     }
 
     public static IEnumerable<Mutant> FindAll(SemanticModel model) =>
-        model.SyntaxTree.GetRoot().DescendantNodes(node => !IsLeftOut(node, model)).Where(node => !IsLeftOut(node, model)).SelectMany(node => Find(node, model));
+        model
+            .SyntaxTree.GetRoot()
+            .DescendantNodes(node => !IsLeftOut(node, model))
+            .Where(node => !IsLeftOut(node, model))
+            .SelectMany(node => Find(node, model));
 
     public static bool DeclaresVariable(SyntaxNode node) =>
         node.DescendantNodes(inner => inner is not LambdaExpressionSyntax)
@@ -37,7 +41,7 @@ internal sealed record Mutant(SyntaxNode Node, string Change, Func<string, strin
             AttributeListSyntax or PatternSyntax or ParameterSyntax or EnumDeclarationSyntax or CaseSwitchLabelSyntax => true,
             // The wording of messages.
             InterpolatedStringExpressionSyntax or ThrowStatementSyntax or ThrowExpressionSyntax => true,
-            ExpressionStatementSyntax statement => Regex.IsMatch(statement.ToString(), @"^[\w.]*(AddLine|ThrowIf\w+)\("),
+            ExpressionStatementSyntax statement => Regex.IsMatch(statement.ToString(), @"^[\w.]*(AddLine|lines\.Add|ThrowIf\w+)\("),
             // The law is read once in a process, before any switch is on.
             MethodDeclarationSyntax method => method.ParameterList.Parameters.Any(parameter => parameter.Type?.ToString() == "LawNode"),
             // Only a database runs a query.
@@ -49,7 +53,12 @@ internal sealed record Mutant(SyntaxNode Node, string Change, Func<string, strin
     {
         if (node is ExpressionStatementSyntax && !DeclaresVariable(node))
             yield return new(node, "removed", (code, on) => $"{{ if (!{on}) {code} }}");
-        if (node is not ExpressionSyntax expression || IsComputedOnce(node))
+        // What follows "?." is no expression by itself.
+        if (
+            node is not ExpressionSyntax expression
+            || IsComputedOnce(node)
+            || node.GetFirstToken().Parent is MemberBindingExpressionSyntax or BracketedArgumentListSyntax
+        )
             yield break;
         if (node is LiteralExpressionSyntax { Token.Value: int or decimal or double or bool } literal)
         {
@@ -96,7 +105,8 @@ internal sealed record Mutant(SyntaxNode Node, string Change, Func<string, strin
             return node.Kind() != chain;
         if (parent is ConditionalExpressionSyntax choice && choice.Condition.Contains(node))
             return !Regex.IsMatch($"{choice.WhenTrue}\n{choice.WhenFalse}", @"^\$?""(""|.*\p{IsCJKUnifiedIdeographs})", RegexOptions.Multiline);
-        return parent is IfStatementSyntax or WhenClauseSyntax || (node is BinaryExpressionSyntax or IsPatternExpressionSyntax && chain != LogicalNotExpression);
+        return parent is IfStatementSyntax or WhenClauseSyntax
+            || (node is BinaryExpressionSyntax or IsPatternExpressionSyntax && chain != LogicalNotExpression);
     }
 
     private static bool HasEffect(SyntaxNode node) => DeclaresVariable(node) || Regex.IsMatch(node.ToString(), @"\+\+|--|\bawait\b|\bRead\w*\(| [-+]?= ");

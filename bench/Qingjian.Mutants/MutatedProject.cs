@@ -17,7 +17,17 @@ internal static class MutatedProject
         var folder = Path.GetDirectoryName(library)!;
         string[] onlyAsk = ["-p:BuildProjectReferences=false", "-p:SkipCompilerExecution=true", "-p:ProvideCommandLineArgs=true", "-p:NonExistentFile=none"];
         var build = JsonNode.Parse(
-            RunDotnet(project, ["msbuild", "-t:Compile", "-p:Configuration=Release", .. onlyAsk, "-getItem:CscCommandLineArgs", "-getProperty:MSBuildToolsPath"])
+            RunDotnet(
+                project,
+                [
+                    "msbuild",
+                    "-t:ResolveReferences;PrepareResources;Compile",
+                    "-p:Configuration=Release",
+                    .. onlyAsk,
+                    "-getItem:CscCommandLineArgs",
+                    "-getProperty:MSBuildToolsPath",
+                ]
+            )
         )!;
         var arguments = build["Items"]!["CscCommandLineArgs"]!.AsArray().Select(item => (string)item!["Identity"]!).ToList();
         var command = CSharpCommandLineParser.Default.Parse(arguments, project, sdkDirectory: null);
@@ -55,7 +65,7 @@ internal static class MutatedProject
         var options = arguments.Where(argument => argument.StartsWith('/') && !argument.EndsWith(".cs", StringComparison.Ordinal));
         var lines = options.Where(option => !replaced.Any(option.StartsWith)).Concat(sources.Select(path => $"\"{path}\""));
         var compiler = Path.Combine((string)build["Properties"]!["MSBuildToolsPath"]!, "Roslyn/bincore/csc.dll");
-        RunDotnet(project, [compiler, "/noconfig", $"@{Write("arguments.rsp", string.Join('\n', lines))}", "/warn:0", $"/out:{library}"]);
+        RunDotnet(project, [compiler, "/shared", "/noconfig", $"@{Write("arguments.rsp", string.Join('\n', lines))}", "/warn:0", $"/out:{library}"]);
         return all;
 
         string Write(string name, string text)
@@ -77,7 +87,7 @@ internal static class MutatedProject
     }
 
     // The innermost mutant around an error has caused it. A variable without a value is noticed elsewhere in its member.
-    private static IEnumerable<int> Blame(Diagnostic error, SyntaxTree original, Dictionary<int, Mutant> mutants)
+    private static List<int> Blame(Diagnostic error, SyntaxTree original, Dictionary<int, Mutant> mutants)
     {
         var root = error.Location.SourceTree!.GetRoot();
         var place = root.FindNode(error.Location.SourceSpan, getInnermostNodeForTie: true);

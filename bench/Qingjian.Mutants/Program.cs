@@ -32,7 +32,7 @@ foreach (var test in tests)
 meetings.Sort((one, other) => one.Time.CompareTo(other.Time));
 
 var outcomes = mutants.Select(each => (Mutant: each.Value, Outcome: Try(each.Key))).ToList();
-File.WriteAllLines($"{output}/alive.txt", outcomes.Where(each => each.Outcome.Killer is null).Select(each => $"{each.Outcome.Word} {each.Mutant}"));
+File.WriteAllLines($"{output}/mutants.txt", outcomes.Select(each => $"{each.Outcome.Word} {each.Mutant}"));
 var kills = outcomes.Select(each => each.Outcome.Killer?.Name ?? "").CountBy(killer => killer).ToDictionary();
 File.WriteAllLines(
     $"{output}/tests.txt",
@@ -43,7 +43,7 @@ File.WriteAllLines(
 );
 foreach (var area in outcomes.GroupBy(each => FindArea(each.Mutant.Node.SyntaxTree.FilePath), each => each.Outcome.Word))
     report.WriteLine($"{area.Key}: {string.Join(", ", area.CountBy(word => word).OrderBy(each => each.Key).Select(each => $"{each.Value} {each.Key}"))}");
-report.WriteLine($"The living mutants and the tests are listed in {output}.");
+report.WriteLine($"The mutants and the tests are listed in {output}.");
 
 (PureTest Test, TimeSpan Time, bool[] Meets) Observe(PureTest test)
 {

@@ -17,7 +17,12 @@ internal sealed class PureTest(Type type, MethodInfo method, object?[] row)
         where !type.IsAbstract && type.GetConstructor([]) is not null && type.GetInterface("IAsyncLifetime") is null && !NamesRun(type)
         from method in type.GetMethods()
         where !NamesRun(method) && FindAttributes(method, "IFactAttribute").Any(fact => fact.Skip is null)
-        from row in method.GetParameters().Length == 0 ? [[]] : FindAttributes(method, "IDataAttribute").SelectMany(data => ReadRows(type, (object)data))
+        from row in method.GetParameters().Length == 0
+            ?
+            [
+                [],
+            ]
+            : FindAttributes(method, "IDataAttribute").SelectMany(data => ReadRows(type, (object)data))
         select new PureTest(type, method, row);
 
     public bool Passes()
@@ -46,8 +51,8 @@ internal sealed class PureTest(Type type, MethodInfo method, object?[] row)
         dynamic data = attribute;
         if (attribute.GetType().Name == "InlineDataAttribute")
             return [(object?[])data.Data];
-        const BindingFlags Read = BindingFlags.InvokeMethod | BindingFlags.GetProperty | BindingFlags.GetField;
-        var rows = ((Type?)data.MemberType ?? type).InvokeMember((string)data.MemberName, AnyStatic | Read, null, null, (object?[])data.Arguments, null);
+        const BindingFlags read = BindingFlags.InvokeMethod | BindingFlags.GetProperty | BindingFlags.GetField;
+        var rows = ((Type?)data.MemberType ?? type).InvokeMember((string)data.MemberName, AnyStatic | read, null, null, (object?[])data.Arguments, null);
         return ((IEnumerable)rows!)
             .Cast<object>()
             .Select(row => row as object?[] ?? (object?[])row.GetType().GetInterface("ITheoryDataRow")!.GetMethod("GetData")!.Invoke(row, [])!);
