@@ -14,25 +14,22 @@ internal sealed record ApplicableLimits(IReadOnlyList<Limit> Limits)
 
 /// <summary>Which of several limits a violation cites (ruling M41).</summary>
 /// <param name="Binding">The cited limit; null if none is binding.</param>
-/// <param name="Strictest">The strictest of all applicable limits, policy commitments included, which is the first to be exceeded.</param>
 /// <param name="LaxPermit">A permit limit that is laxer than the standard and was therefore passed over.</param>
-internal sealed record BindingLimit(Limit? Binding, Limit? Strictest, Limit? LaxPermit)
+internal sealed record BindingLimit(Limit? Binding, Limit? LaxPermit)
 {
     internal static BindingLimit Choose(IEnumerable<Limit> applicable)
     {
         var limits = applicable.ToList();
-        var strictest = FindStrictest(limits);
         var permit = FindStrictest(limits.Where(limit => limit.Authority == LimitAuthority.Permit));
         var standard = FindStrictest(limits.Where(limit => limit.Authority is LimitAuthority.National or LimitAuthority.Local));
         if (permit is null || standard is null)
-            return new(permit ?? standard, strictest, LaxPermit: null);
-        return standard.Range.IsStricterThan(permit.Range) ? new(standard, strictest, permit) : new(permit, strictest, LaxPermit: null);
+            return new(permit ?? standard, LaxPermit: null);
+        return IsStricter(standard, permit) ? new(standard, permit) : new(permit, LaxPermit: null);
     }
 
-    // Units of one factor's limits agree within a medium, save where a permit writes ug/L; those are compared after conversion.
     private static Limit? FindStrictest(IEnumerable<Limit> limits) =>
-        limits.Aggregate((Limit?)null, (best, next) => best is null || ConvertRange(next, best.Unit).IsStricterThan(best.Range) ? next : best);
+        limits.Aggregate((Limit?)null, (best, next) => best is null || IsStricter(next, best) ? next : best);
 
-    private static LimitRange ConvertRange(Limit limit, string unit) =>
-        Units.FindRatio(limit.Unit, unit) is { } factor ? limit.Range.Times(factor) : limit.Range;
+    // Units of one factor's limits agree within a medium, save where a permit writes ug/L; those are compared after conversion.
+    private static bool IsStricter(Limit limit, Limit other) => limit.Range.Times(Units.FindRatio(limit.Unit, other.Unit) ?? 1m).IsStricterThan(other.Range);
 }

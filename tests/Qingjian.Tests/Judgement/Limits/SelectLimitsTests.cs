@@ -106,4 +106,61 @@ public class SelectLimitsTests
     [InlineData("-5")]
     [InlineData("1e3")]
     public void Anything_else_is_no_limit(string text) => LimitRange.TryRead(text, out _).ShouldBeFalse();
+
+    private static LimitSet Sewage(params (string Pollutant, string Limit, string Unit)[] permitted) =>
+        Law.Sewage(request =>
+            request with
+            {
+                Permit = [.. permitted.Select(each => new PermitLimit("P1", each.Pollutant, LimitPeriod.Day, each.Limit, each.Unit, Law.Day, null))],
+            }
+        ).Limits;
+
+    // GB 18918-2002 allows 0.001 mg/L of mercury.
+    [Theory]
+    [InlineData("0.5", "ug/L", LimitAuthority.Permit)]
+    [InlineData("1", "ug/L", LimitAuthority.Permit)]
+    [InlineData("2", "ug/L", LimitAuthority.National)]
+    [InlineData("0.00001", "g/L", LimitAuthority.National)]
+    public void A_permit_in_another_unit_is_converted_before_it_is_held_against_the_standard_M41(string limit, string unit, LimitAuthority binds) =>
+        Sewage(("w20111", limit, unit)).FindBinding("w20111", LimitPeriod.Day)!.Authority.ShouldBe(binds);
+
+    [Fact]
+    public void Of_several_limits_of_a_permit_the_strictest_binds_in_whatever_order_and_unit() =>
+        Sewage(("w01018", "45", "mg/L"), ("w01018", "30000", "ug/L"), ("w01018", "40", "mg/L")).FindBinding("w01018", LimitPeriod.Day)!.Text.ShouldBe("30000");
+
+    [Theory]
+    [InlineData("7-9", "6-9", true)]
+    [InlineData("6-9", "6-9", false)]
+    [InlineData("5-9", "6-9", false)]
+    [InlineData("7-10", "6-9", false)]
+    [InlineData("9-9", "9", true)]
+    public void Of_two_ranges_with_the_same_top_the_one_with_the_higher_bottom_is_stricter(string one, string other, bool stricter)
+    {
+        LimitRange.TryRead(one, out var range).ShouldBeTrue();
+        LimitRange.TryRead(other, out var otherRange).ShouldBeTrue();
+        range.IsStricterThan(otherRange).ShouldBe(stricter);
+        range.Times(10).ShouldBe(new(range.Low * 10, range.High * 10));
+    }
+
+    [Fact]
+    public void A_limit_that_is_left_out_or_changed_is_explained()
+    {
+        Sewage(("w01018", "五十", "mg/L")).Notes.ShouldContain(note => note.Code == "permit-limit-unreadable");
+        Law.Kiln().Limits.Notes.ShouldContain(note => note.Code == "condition-not-met");
+        LimitSet BuiltIn(int year) => Law.Sewage(request => request with { BuiltOn = new(year, 1, 1) }).Limits;
+        One(BuiltIn(2005), "w21011", LimitPeriod.Day).Remark!.ShouldEndWith("取1");
+        One(BuiltIn(2006), "w21011", LimitPeriod.Day).Remark.ShouldBeNull();
+        One(Sewage(), "w21011", LimitPeriod.Day).ColdWater.ShouldBeNull();
+        One(Sewage(), "w21003", LimitPeriod.Day).Remark.ShouldBeNull();
+    }
+
+    [Fact]
+    public void Two_categories_of_a_standard_bring_the_limits_that_they_share_once()
+    {
+        var set = Law.Sewage(request => request with { Sets = [.. request.Sets, new("GB 18918-2002", "城镇污水处理厂-一级B")] }).Limits;
+        set.ListFor("w20111", LimitPeriod.Day).ShouldHaveSingleItem();
+    }
+
+    [Fact]
+    public void A_unit_that_nobody_listed_still_compares_with_itself() => Units.FindRatio("Bq/L", "Bq/L").ShouldBe(1m);
 }
