@@ -245,7 +245,7 @@ internal static partial class SeriesTimes
     private static partial Regex DateRegex();
 
     [GeneratedRegex(
-        @"((导出|打印|下载|生成)(日期|时间|于)?|(制表|报告|填报|上报)(日期|时间))[\s:_-]*[0-9年月日/.\-]+|[0-9][0-9年月日/.\-]*\s?(导出|打印|下载|生成)"
+        @"((导出|打印|下载|生成)(日期|时间|于)?|(制表|报告|填报|上报)(日期|时间))[\s:_-]*[0-9年月日/.\-]+|[0-9][0-9年月日/.\-]*\s?(导出|打印|下载|生成)(?!日期|时间|于)"
     )]
     private static partial Regex PrintDateRegex();
 }
