@@ -275,4 +275,137 @@ public class DeadlineEngineTests
     [InlineData("2026-09-01", false, false, "limitation_general")]
     public void The_law_of_the_day_the_act_ended_sets_the_limitation_U1(string ended, bool life, bool pollutes, string key) =>
         Limitation.KeyFor(Law.Book.Causes(Day("2026-09-01")), Day(ended), life, pollutes).ShouldBe(key);
+
+    [Fact]
+    public void A_limit_in_hours_is_over_only_after_its_last_instant()
+    {
+        var start = BeijingTime.InstantOf(new DateTime(2026, 9, 30, 17, 30, 0));
+        var deadline = Known("crime_deliver", "2026-09-30", request => request with { StartInstant = start });
+        (deadline.End, deadline.PausedDays).ShouldBe((Day("2026-10-01"), 0));
+        (deadline.IsOver(start.AddHours(24)), deadline.IsOver(start.AddHours(24).AddSeconds(1))).ShouldBe((false, true));
+        deadline.Working[^1].ShouldStartWith("依据：");
+    }
+
+    [Fact]
+    public void A_party_is_warned_by_the_shifted_day_and_the_working_names_only_the_days_of_the_shift()
+    {
+        // Fifteen days from 6 March end on a Saturday.
+        var deadline = Known("pay_fine", "2026-03-06");
+        (deadline.RawEnd, deadline.WarnOn).ShouldBe((Day("2026-03-21"), Day("2026-03-23")));
+        deadline.Working.Where(line => line.EndsWith("不计", StringComparison.Ordinal)).ShouldBe(["3月21日至3月22日：周末不计"]);
+        deadline.Working.Count(line => line.StartsWith("适用处理规则U3", StringComparison.Ordinal)).ShouldBe(1);
+        deadline.Citations.Count(citation => citation.Path == "calendar/2026.json").ShouldBe(1);
+        Known("pay_fine", "2026-03-02").Working.ShouldNotContain(line => line.Contains("不是工作日", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void The_notice_of_a_hearing_is_counted_backwards_over_two_weekends()
+    {
+        var deadline = Known("hearing_notify", "2026-03-16");
+        deadline.End.ShouldBe(Day("2026-03-05"));
+        deadline.Working.ShouldContain("3月7日至3月8日、3月14日至3月15日：周末不计");
+        Ask("hearing_notify", "2020-01-03").ShouldBeOfType<DeadlineAnswer.Open>().NotBefore.ShouldBeNull();
+    }
+
+    // The ninety days end on 7 April after their shift, the first extension on 6 May, and the second on 4 June.
+    [Theory]
+    [InlineData("2026-04-08", "2026-04-09", "2026-04-07", "第1次延长")]
+    [InlineData("2026-04-07", "2026-05-07", "2026-05-06", "第2次延长")]
+    [InlineData("2026-04-07", "2026-05-06", "2026-06-04", "依据：")]
+    public void A_late_extension_on_file_lapses_and_so_does_the_one_that_builds_on_it(string first, string second, string end, string lastLine)
+    {
+        ExtensionGrant[] grants = [new(1, Day(first)), new(2, Day(second))];
+        var deadline = Known("decision", "2026-01-05", request => request with { Extensions = grants, LateExtensionsLapse = true });
+        deadline.End.ShouldBe(Day(end));
+        deadline.Working[^1].ShouldStartWith(lastLine);
+        deadline.Rulings.ShouldBeUnique();
+    }
+
+    [Fact]
+    public void The_police_have_seven_or_thirty_days_instead_of_three_but_not_both()
+    {
+        Known("crime_filing", "2026-03-02", request => request with { Extensions = [new(1, Day("2026-03-06"))] }).End.ShouldBe(Day("2026-03-09"));
+        Known("crime_filing", "2026-03-02", request => request with { Extensions = [new(2)] }).End.ShouldBe(Day("2026-04-01"));
+        CodeOf(Ask("crime_filing", "2026-03-02", request => request with { Extensions = [new(1), new(2)] })).ShouldBe("extension-instead");
+    }
+
+    [Fact]
+    public void A_restart_needs_its_day_and_a_pause_cannot_end_before_it_begins()
+    {
+        CodeOf(Ask("court_enforcement", "2026-03-02", request => request with { Extensions = [new(1)] })).ShouldBe("extension-restart");
+        DeadlineAnswer PausedUntil(string day) =>
+            Ask("decision", "2026-03-02", request => request with { Pauses = [new(Day("2026-03-10"), Day(day), "hearing")] });
+        CodeOf(PausedUntil("2026-03-09")).ShouldBe("pause-backwards");
+        PausedUntil("2026-03-10").ShouldBeOfType<DeadlineAnswer.Known>().Deadline.Rulings.ShouldNotContain("U5");
+        PausedUntil("2026-03-11").ShouldBeOfType<DeadlineAnswer.Known>().Deadline.Rulings.ShouldContain("U5");
+    }
+
+    [Theory]
+    [InlineData("decision", "150日")]
+    [InlineData("seizure", "60日")]
+    [InlineData("crime_filing", "3日")]
+    public void The_longest_time_adds_the_extensions_and_not_what_replaces_the_limit(string key, string longest) =>
+        Law.Book.DeadlinesOn(Law.Day)![key].LongestInChinese.ShouldBe(longest);
+
+    [Theory]
+    [InlineData("2026-03-02", 0, "2026-03-02", false)]
+    [InlineData("2026-03-06", 1, "2026-03-09", false)]
+    [InlineData("2026-09-30", 3, "2026-10-10", false)]
+    [InlineData("2099-01-02", 2, "2099-01-04", true)]
+    public void A_period_of_the_bureau_counts_workdays_and_beyond_the_calendar_every_day(string start, int count, string end, bool provisional)
+    {
+        Law.Book.Calendar.WorkdaysAfter(Day(start), count).ShouldBe((Day(end), provisional));
+        Law.Book.Calendar.DueAfter(BeijingTime.StartOf(Day(start)), count).ShouldBe(BeijingTime.EndOf(Day(end)));
+    }
+
+    // No shipped limit in workdays has pauses, and no shipped table has a successor, so these tables are made up.
+    private static Rulebook LoadOwnTables()
+    {
+        static LawFile Table(string from, int days) =>
+            Law.File(
+                $"deadlines/{from}.json",
+                Law.Head(
+                    "deadlines",
+                    "deadlines",
+                    from,
+                    $$"""
+                    "deadlines":[{"key":"own","name":"n","event_from_zh":"f","event_to_zh":"t","limit":{{days}},"unit":"day","calendar":"working",
+                    "count_start":"next_day","side":"party","on_expiry_zh":"e","source_zh":"s","trust":"text",
+                    "pauses":[{"reason":"hearing","name":"n","source_zh":"s","trust":"text"}],
+                    "extensions":[{"step":1,"kind":"extend","limit":1,"unit":"day","calendar":"working","approver_zh":"a","condition_zh":"c",
+                    "source_zh":"other","trust":"memory"}]}]
+                    """
+                )
+            );
+        var calendar = Law.File("calendar/2026.json", File.ReadAllText(Path.Combine(LawFolder.Shipped, "calendar", "2026.json")));
+        var (book, faults) = Rulebook.Load([calendar, Table("2026-01-01", 5), Table("2026-04-01", 3)]);
+        faults.ShouldBeEmpty();
+        return book;
+    }
+
+    [Fact]
+    public void A_pause_takes_only_its_workdays_out_of_a_limit_in_workdays_U5()
+    {
+        // From Thursday until before Tuesday: three workdays. So 3, 4, 10, 11 and 12 March count.
+        PauseInterval[] pauses = [new(Day("2026-03-05"), Day("2026-03-10"), "hearing")];
+        var deadline = Known("own", "2026-03-02", request => request with { Pauses = pauses }, LoadOwnTables());
+        (deadline.End, deadline.PausedDays).ShouldBe((Day("2026-03-12"), 3));
+    }
+
+    [Fact]
+    public void A_limit_that_a_paper_announced_keeps_its_length_when_the_law_changes()
+    {
+        var book = LoadOwnTables();
+        Known("own", "2026-04-13", book: book).End.ShouldBe(Day("2026-04-16"));
+        var announced = Known("own", "2026-04-13", request => request with { LawOn = Day("2026-03-31") }, book);
+        announced.End.ShouldBe(Day("2026-04-20"));
+        announced.Working[0].ShouldContain("文书所告知");
+        Known("own", "2026-04-13", request => request with { LawOn = Day("2026-04-01") }, book).Working[0].ShouldStartWith("起算事件");
+    }
+
+    [Fact]
+    public void A_deadline_is_trusted_as_little_as_its_weakest_source() =>
+        Known("own", "2026-03-02", request => request with { Extensions = [new(1)] }, LoadOwnTables()).Trust.ShouldBe(Trust.Memory);
+
+    private static string CodeOf(DeadlineAnswer answer) => answer.ShouldBeOfType<DeadlineAnswer.Refused>().Why.Code;
 }

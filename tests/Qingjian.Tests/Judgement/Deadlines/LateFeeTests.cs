@@ -47,4 +47,19 @@ public class LateFeeTests
                 After(days, fine).Fee.Yuan <= fine && After(days, fine).Fee <= After(days + 1, fine).Fee
             )
             .QuickCheckThrowOnFailure();
+
+    [Fact]
+    public void The_days_stop_with_the_payment_and_a_fee_equal_to_the_fine_is_not_yet_cut()
+    {
+        After(10, payments: [new(Due.AddDays(2), new Money(100000m))]).OverdueDays.ShouldBe(2);
+        var equal = LateFee.Calculate(1000, Due, Due.AddDays(25), 4, [], []);
+        (equal.Fee.Yuan, equal.Capped).ShouldBe((1000m, false));
+    }
+
+    [Fact]
+    public void The_working_names_an_appeal_only_where_there_was_one()
+    {
+        After(3, appeals: [new(Due.AddDays(1), Due.AddDays(1))]).Working.ShouldContain("复议、诉讼期间不计算");
+        After(3).Working.ShouldNotContain("复议、诉讼期间不计算");
+    }
 }

@@ -33,4 +33,11 @@ public class FlowStateTests
         DryStandard.ConvertVolume(1000m, FlowState.StandardWet, Gas with { Moisture = null }).ShouldBeNull();
         DryStandard.ConvertVolume(1000m, FlowState.StandardWet, Gas with { Moisture = 1m }).ShouldBeNull();
     }
+
+    [Fact]
+    public void Gas_of_pure_steam_or_at_absolute_zero_has_no_volume()
+    {
+        DryStandard.ConvertVolume(1000m, FlowState.Actual, Gas with { Moisture = 1m }).ShouldBeNull();
+        DryStandard.ConvertVolume(1000m, FlowState.Actual, Gas with { Celsius = -273m }).ShouldBeNull();
+    }
 }

@@ -233,4 +233,112 @@ public class JudgeHourTests
 
     [Fact]
     public void Manual_limits_never_judge_automatic_data() => Judge.Hour("o", Gas("a20057", 9m), Law.Incinerator()).Reason.ShouldBe("no-limit");
+
+    [Fact]
+    public void The_authority_may_declare_an_hour_invalid_but_cannot_make_one_that_never_came()
+    {
+        Kiln(Gas("a34013", 35m) with { Manual = new(false, "王某", "采样管脱落") }).Reason.ShouldBe("manual-invalid");
+        Kiln(Gas("a34013", 35m) with { Received = false, Manual = new(true, "王某", "补录") }).Validity.ShouldBe(Validity.Missing);
+    }
+
+    [Fact]
+    public void A_mark_whose_allowance_is_spent_exempts_nothing_and_the_working_says_so()
+    {
+        var verdict = Kiln(Gas("a34013", 35m) with { Marks = [new("启炉", MarkEffect.Spent, 60), new("故障", MarkEffect.Exempt, 5)] });
+        verdict.Outcome.ShouldBe(VerdictOutcome.Exceeded);
+        verdict.Working.Where(line => line.Contains("不予豁免", StringComparison.Ordinal)).ShouldHaveSingleItem().ShouldContain("启炉");
+        Kiln(Gas("a34013", 35m) with { Marks = [new("启炉", MarkEffect.Exempt, 60)] }).Rulings.ShouldBe(["M31"]);
+    }
+
+    [Fact]
+    public void A_longer_flag_counts_as_the_letter_that_it_stands_for_and_an_unknown_one_leaves_the_hour_suspect()
+    {
+        var source = RuleCitation.Of(Law.Book.FlagsOn(FlagTable.Edition2025, Law.Day)!.Rule);
+        Verdict Flagged(FlagMeaning meaning) => Kiln(Gas("a34013", 35m) with { Flag = meaning.ReadAs, Meaning = meaning });
+        Flagged(FlagMeaning.Unknown("Xy")).Validity.ShouldBe(Validity.Suspect);
+        var faulty = Flagged(new("Cx", "校准", 'C') { Standard = "Cx", Source = source });
+        faulty.Reason.ShouldBe("flag-Cx");
+        faulty.Rules.ShouldContain(source);
+        var starting = Flagged(new("St", "启动", 'N') { Standard = "St", StateMarks = ["启炉"] });
+        starting.Outcome.ShouldBe(VerdictOutcome.Exceeded);
+        starting.Working.ShouldContain(line => line.Contains("上报工况启动（St）", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("X", "X", 'X')]
+    [InlineData("N", "N", '?')]
+    [InlineData("Na", "Na", '?')]
+    [InlineData("A\tB", "A…", '?')]
+    [InlineData("A😀", "A…", '?')]
+    public void An_unknown_flag_is_never_read_as_a_known_letter_and_keeps_only_what_can_be_stored(string sent, string kept, char readAs) =>
+        FlagMeaning.Unknown(sent).ShouldBe(new(kept, "未知标记", readAs));
+
+    [Theory]
+    [InlineData(44, Validity.Suspect)]
+    [InlineData(45, Validity.Valid)]
+    public void Minutes_in_doubt_matter_only_where_the_others_are_too_few(int minutes, Validity validity) =>
+        Kiln(Gas("a34013", 35m) with { ValidMinutes = minutes, MinutesInDoubt = true }).Validity.ShouldBe(validity);
+
+    [Fact]
+    public void A_verdict_names_each_ruling_and_rule_that_it_used_once()
+    {
+        var verdict = Kiln(Gas("a34013", 35m) with { ValidMinutes = null });
+        verdict.Rulings.ShouldBe(["J8", "J1", "M42"]);
+        verdict
+            .Working.TakeLast(5)
+            .Select(line => line.Split('（')[0])
+            .ShouldBe(["35 > 30 mg/m3，超过限值", "超标倍数 = 35 ÷ 30 − 1 = 0.167", "适用处理规则J8", "适用处理规则J1", "适用处理规则M42"]);
+        verdict.Rules.Select(rule => rule.Path.Split('/')[0]).ShouldBe(["validity", "limits", "rulings"]);
+        Kiln(Gas("a34013", 35m) with { Flag = 'D' }).Rules.Select(rule => rule.Path.Split('/')[0]).ShouldBe(["validity"]);
+    }
+
+    [Theory]
+    [InlineData("30.00001", "30.00001 > 30 mg/m3，超过限值")]
+    [InlineData("31.23456", "31.2346 > 30 mg/m3，超过限值")]
+    [InlineData("29.99999", "29.99999 ≤ 30 mg/m3，未超过限值")]
+    public void The_working_rounds_a_value_unless_that_hides_its_side_of_the_limit(string value, string line) =>
+        Kiln(Gas("a34013", decimal.Parse(value))).Working.ShouldContain(line);
+
+    [Fact]
+    public void The_sentence_tells_a_range_from_a_limit_and_says_why_nothing_was_judged()
+    {
+        Verdict Ph(decimal mean) => Judge.Hour("o", new HourValue("w01001", Law.At(8)) { Avg = mean }, Law.Sewage());
+        Ph(7m).Sentence.ShouldEndWith("之内，达标。");
+        Ph(5.99999m).Sentence.ShouldEndWith("之内，超标。");
+        Ph(5.99999m).Working.ShouldContain("5.99999 不在 6～9 之内（含两端），超标");
+        Kiln(Gas("a34013", 30m)).Sentence.ShouldContain("未超过限值30 mg/m³");
+        Kiln(Gas("a34013", 35m) with { Oxygen = null }).Sentence.ShouldEndWith("不作超标判定：氧含量缺失或者无效，折算浓度无效。");
+        Kiln(Gas("a34013", 35m) with { Flag = 'C' }).Sentence.ShouldEndWith("不作超标判定：数据标记为校准（C）。");
+        Judge.Hour("o", Gas("a20057", 9m), Law.Incinerator()).Sentence.ShouldContain("只适用于手工监测");
+        Judge.Hour("o", Gas("a24088", 9m), Law.Incinerator()).Sentence.ShouldContain("没有适用的限值");
+    }
+
+    [Fact]
+    public void A_value_above_the_measuring_range_stays_valid_and_says_nothing_about_a_range_of_ph()
+    {
+        Kiln(Gas("a21002", 300m) with { Flag = 'T' }).Validity.ShouldBe(Validity.Valid);
+        Judge.Hour("o", new HourValue("w01001", Law.At(8)) { Avg = 7m, Flag = 'T' }, Law.Sewage()).Outcome.ShouldBe(VerdictOutcome.Compliant);
+    }
+
+    private static DayRules Permitted(LimitPeriod period, string limit) =>
+        Law.Kiln(request => request with { Sets = [], Permit = [new("P1", "a34013", period, limit, "mg/m3", new(2026, 1, 1), null)] });
+
+    [Fact]
+    public void A_permit_without_a_reference_oxygen_is_judged_by_the_converted_value_that_was_sent()
+    {
+        var verdict = Judge.Hour("o", Gas("a34013", 0.6m) with { Avg = 0.4m }, Permitted(LimitPeriod.Hour, "0.5"));
+        (verdict.Outcome, verdict.Value, verdict.Multiple).ShouldBe((VerdictOutcome.Exceeded, 0.6m, 0.2m));
+        verdict.Rulings.ShouldNotContain("M41");
+    }
+
+    [Fact]
+    public void A_limit_of_nought_is_exceeded_without_a_multiple()
+    {
+        var verdict = Judge.Hour("o", Gas("a34013", 1m), Permitted(LimitPeriod.Hour, "0"));
+        (verdict.Outcome, verdict.Multiple).ShouldBe((VerdictOutcome.Exceeded, null));
+    }
+
+    [Fact]
+    public void An_hour_of_gas_is_not_compared_with_a_day_limit() =>
+        Judge.Hour("o", Gas("a34013", 99m), Permitted(LimitPeriod.Day, "10")).Reason.ShouldBe("no-limit");
 }

@@ -72,4 +72,15 @@ public class MarkTimelinessTests
         rule.TriggerOf(Judged([Gap(5), Gap(6)]).Single()).ShouldBeNull();
         rule.TriggerOf(Judged([], Mark(5, 6, At(40))).Single()).ShouldBeNull();
     }
+
+    [Fact]
+    public void A_mark_that_only_borders_an_hour_or_a_day_does_not_belong_to_it()
+    {
+        MarkTimeliness Evaluate(MarkGap gap, params TimedMark[] marks) => MarkTimeliness.Evaluate(Day, [gap], marks, Kiln);
+        Evaluate(Gap(5), Mark(6, 8, At(20))).Unmarked.ShouldBe([At(5)]);
+        Evaluate(Gap(5), Mark(5, 6, At(20), "a34013")).Unmarked.ShouldBeEmpty();
+        Evaluate(new(At(5), ["a34013", "a21026"]), Mark(5, 6, At(20), "a34013")).Unmarked.ShouldBe([At(5)]);
+        TimedMark[] late = [Mark(24, 26, At(99)), Mark(23, 25, At(99)), Mark(-1, 1, At(99)), Mark(-2, 0, At(99))];
+        Evaluate(Gap(5), late).Late.ShouldBe([late[2], late[1]]);
+    }
 }

@@ -97,4 +97,12 @@ public class MarksInForceTests
                 return one.SequenceEqual(other) && minutes.Count == minutes.Distinct().Count() && minutes.Count == covered;
             })
             .Check(Config.QuickThrowOnFailure.WithMaxTest(60));
+
+    [Fact]
+    public void A_mark_without_factors_covers_all_and_one_without_length_covers_nothing()
+    {
+        var (all, dust) = (Mark("a", "drying", 3, 3, 20), Mark("a", "maintenance", 3, 3, 20) with { Factors = ["a34013"] });
+        (all.Covers("a21026"), dust.Covers("a34013"), dust.Covers("a21026")).ShouldBe((true, true, false));
+        MarksInForce.ResolveOverlaps([all, dust], Waste).ShouldBeEmpty();
+    }
 }

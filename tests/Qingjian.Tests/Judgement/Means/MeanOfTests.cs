@@ -130,6 +130,51 @@ public class MeanOfTests
             )
             .QuickCheckThrowOnFailure();
 
+    [Theory]
+    [InlineData(10, 120, 120)]
+    [InlineData(10, 119, 90)]
+    [InlineData(1, 6, 5)]
+    [InlineData(1, 1, 1)]
+    [InlineData(1, 0, 1)]
+    public void The_instants_needed_are_twelve_for_each_minute_or_three_quarters_rounded_up(int minutes, int due, int needed) =>
+        MeanOf.Minute([], minutes, due, Air).Needed.ShouldBe(needed);
+
+    [Theory]
+    [InlineData(24, 18)]
+    [InlineData(7, 6)]
+    [InlineData(1, 1)]
+    [InlineData(0, 1)]
+    public void A_water_day_needs_three_quarters_of_the_hours_due_rounded_up(int due, int needed) => MeanOf.Day([], due, Water).Needed.ShouldBe(needed);
+
+    [Fact]
+    public void The_share_of_normal_records_is_taken_of_those_due_or_of_those_that_came_if_they_are_more()
+    {
+        MeanOf.Hour(Flags(new string('N', 45)), 1, Air).Flag.ShouldBe('N');
+        MeanOf.Hour(Flags(new string('N', 44)), 1, Air).Flag.ShouldBe('D');
+        MeanOf.Minute(Flags("NNNDDD"), 1, 4, Air).Flag.ShouldBe('D');
+        MeanOf.Minute(Flags("NN"), 1, 4, Air).Flag.ShouldBe('D');
+        MeanOf.Minute([], 1, 0, Air).Flag.ShouldBe('N');
+        MeanOf.Hour(Flags("F"), 60, Air).Flag.ShouldBe('F');
+    }
+
+    [Fact]
+    public void A_value_above_the_range_does_not_hide_a_fault_and_water_shows_its_most_frequent_flag()
+    {
+        MeanOf.Hour(Flags("TDDDDD"), 10, Air).Flag.ShouldBe('D');
+        MeanOf.Hour(Flags("NNNFFM"), 10, Water).Flag.ShouldBe('F');
+    }
+
+    [Fact]
+    public void Only_the_discharge_of_valid_water_hours_says_whether_a_day_was_dry()
+    {
+        MeanOf.Day([new(40m, Discharge: 0m), new(90m, 'M', Discharge: 5m)], 2, Water).Value.ShouldBeNull();
+        MeanOf.Day([new(40m, Discharge: 0m)], 24, Air).Value.ShouldBe(40m);
+        MeanOf.Hour([new(40m, Discharge: 0.3m), new(80m, Discharge: 0.1m), new(null)], 10, Water).Value.ShouldBe(50m);
+    }
+
+    [Fact]
+    public void A_difference_of_exactly_five_percent_is_none() => new ComputedMean(105m, null, 60, 45, 'N', 'N').DiffersFrom(100m, 0.1m, Air).ShouldBeFalse();
+
     internal static void Example(string medium, JsonElement example)
     {
         var rule = medium == "air" ? Air : Water;

@@ -129,6 +129,58 @@ public sealed class JudgeMeasurementTests
     public void The_limit_for_cold_water_follows_the_measured_temperature(string ammonia, string? celsius, MeasurementOutcome outcome) =>
         Judge(Sewage, Sample(Ammonia, ammonia), celsius is null ? [] : [Sample("w01010", celsius, "℃")]).Outcome.ShouldBe(outcome);
 
+    [Fact]
+    public void The_temperature_nearest_in_time_counts_and_twelve_degrees_are_cold() =>
+        Judge(Sewage, Sample(Ammonia, "7"), Sample("w01010", "12", "℃", 10), Sample("w01010", "18", "℃", 300)).Outcome.ShouldBe(MeasurementOutcome.Compliant);
+
+    [Fact]
+    public void A_mean_of_undetected_results_is_undetected_and_one_with_a_result_above_the_range_is_a_lower_bound()
+    {
+        var undetected = Judge(Sewage, Sample(Demand, "4L"), Sample(Demand, "60L", minutes: 120));
+        undetected.Outcome.ShouldBe(MeasurementOutcome.Undecided, "the higher detection limit is above the limit");
+        Judge(Sewage, Sample(Demand, ">40"), Sample(Demand, "20", minutes: 120)).Outcome.ShouldBe(MeasurementOutcome.Undecided);
+        Judge(Sewage, Sample(Demand, "ND"), Sample(Demand, "20", minutes: 120)).Compared.ShouldBe(10);
+        Judge(Sewage, Sample(Demand, "4L")).Compared.ShouldBeNull();
+    }
+
+    [Fact]
+    public void The_multiple_and_the_limit_of_the_report_are_taken_in_the_unit_of_the_limit()
+    {
+        var verdict = Judge(Plating, Sample(Demand, "100000", "ug/L") with { ReportedLimit = new(Lower: null, 80_000, "") });
+        (verdict.Multiple, verdict.ReportDiffers).ShouldBe((0.25m, null));
+        Judge(Plating, Sample(Acidity, "7", "") with { InstrumentFault = "仪器检定已到期" }).ProofNote.ShouldBeNull();
+    }
+
+    [Fact]
+    public void A_limit_of_nought_is_kept_by_what_is_not_detected()
+    {
+        var place = new LimitRequest(Medium.Water, []) { Permit = [new("P1", Chromium, LimitPeriod.Instant, "0", "mg/L", Day, Until: null)] };
+        Judge(place, Sample(Chromium, "0.03L")).Outcome.ShouldBe(MeasurementOutcome.Compliant);
+        var found = Judge(place, Sample(Chromium, "0.03"));
+        (found.Outcome, found.Proof).ShouldBe((MeasurementOutcome.Exceeded, SamplingProof.Sufficient));
+    }
+
+    // The permit allows 100 mg/m³ in an hour and 50 in a day.
+    [Theory]
+    [InlineData(SamplingMode.HourlyMean, "60", MeasurementOutcome.Compliant, "100")]
+    [InlineData(SamplingMode.HourlyMean, "120", MeasurementOutcome.Exceeded, "100")]
+    [InlineData(SamplingMode.DailyMean, "60", MeasurementOutcome.Exceeded, "50")]
+    [InlineData(SamplingMode.DailyMean, "120", MeasurementOutcome.Exceeded, "50")]
+    public void A_mean_is_held_against_the_limit_of_its_own_period_and_never_of_a_longer_one(
+        SamplingMode mode,
+        string value,
+        MeasurementOutcome outcome,
+        string limit
+    )
+    {
+        var hour = new PermitLimit("P1", Dust, LimitPeriod.Hour, "100", "mg/m3", Day, Until: null);
+        var place = new LimitRequest(Medium.Air, []) { Permit = [hour, hour with { Period = LimitPeriod.Day, Limit = "50" }] };
+        var verdict = Judge(place, Sample(Dust, value, "mg/m3") with { Mode = mode });
+        (verdict.Outcome, verdict.Limit!.Text).ShouldBe((outcome, limit));
+        if (outcome == MeasurementOutcome.Exceeded)
+            verdict.Proof.ShouldBe(SamplingProof.Sufficient);
+    }
+
     [Theory]
     [InlineData(5, 59, "50")]
     [InlineData(6, 0, "60")]

@@ -40,9 +40,8 @@ public class SpanVerdictTests
     internal static void Total(JsonElement example)
     {
         decimal Number(string name) => decimal.Parse(example.GetProperty(name).GetString()!, CultureInfo.InvariantCulture);
-        JudgeTotal
-            .Judge("o", "a21026", "二氧化硫", new(Day, Number("before"), Number("after"), 0, Number("permit")), Law.Book.TotalsOn(Day)!)
-            ?.Reason.ShouldBe(example.GetProperty("reason").GetString());
+        var verdict = JudgeTotal.Judge("o", "a21026", "二氧化硫", new(Day, Number("before"), Number("after"), 0, Number("permit")), Law.Book.TotalsOn(Day)!);
+        (verdict?.Reason).ShouldBe(example.GetProperty("reason").GetString());
     }
 
     [Fact]
@@ -143,4 +142,21 @@ public class SpanVerdictTests
         JudgeStop.Judge("o", new string('a', 32), On(ControlResult.Insufficient), rule).ShouldBeNull();
         JudgeStop.Judge("o", new string('a', 32), On(ControlResult.NoBaseline, null), rule).ShouldBeNull();
     }
+
+    [Fact]
+    public void Substituted_amounts_count_towards_the_permit_which_is_exceeded_by_the_first_kilogram_beyond_it()
+    {
+        Verdict? Judge(decimal before, decimal substituted, decimal tonnes = 10) =>
+            JudgeTotal.Judge("o", "a21026", "二氧化硫", new(Day, before, 9_000, substituted, tonnes), Law.Book.TotalsOn(Day)!);
+        Judge(9_999, 1_000).ShouldBeNull();
+        var exceeded = Judge(10_000, 1_001).ShouldNotBeNull();
+        (exceeded.Outcome, exceeded.Value, exceeded.Limit!.Range.High).ShouldBe((VerdictOutcome.Exceeded, 10_001, 10_000));
+        exceeded.Sentence.ShouldContain("100.01%");
+        Judge(0, 0, tonnes: 1).ShouldNotBeNull();
+        Judge(0, 0, tonnes: 0).ShouldBeNull();
+    }
+
+    [Fact]
+    public void An_exceedance_of_the_next_day_does_not_count_yet() =>
+        JudgePersistence.CountOf(Day, [Exceeded(Day, 0.9m), Exceeded(Day.AddDays(1), 0.9m)], Row("days-30")).ShouldBe(1);
 }

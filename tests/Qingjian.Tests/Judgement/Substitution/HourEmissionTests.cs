@@ -47,4 +47,30 @@ public class HourEmissionTests
         HourEmission.StateOf(Hour('N', received: false, stop), rules).ShouldBe(AmountState.Stopped);
         HourEmission.StateOf(Hour('F', received: true, stop), rules).ShouldBe(AmountState.Stopped);
     }
+
+    [Theory]
+    [InlineData(100, 105, false)]
+    [InlineData(100, 105.01, true)]
+    [InlineData(0.0002, 0.0001, false)]
+    public void Exactly_five_percent_or_one_last_decimal_is_no_difference(double reported, double recomputed, bool differs) =>
+        new HourEmission(reported.ToDecimal(), recomputed.ToDecimal()).Differs.ShouldBe(differs);
+
+    [Theory]
+    [InlineData(MarkEffect.Stopped, 15, AmountState.Invalid)]
+    [InlineData(MarkEffect.Stopped, 16, AmountState.Stopped)]
+    [InlineData(MarkEffect.OutOfControl, 15, AmountState.Invalid)]
+    [InlineData(MarkEffect.OutOfControl, 16, AmountState.OutOfControl)]
+    [InlineData(MarkEffect.Invalid, 60, AmountState.Invalid)]
+    public void A_mark_decides_the_state_of_a_faulty_hour_when_it_covers_more_than_fifteen_minutes(MarkEffect effect, int minutes, AmountState state) =>
+        HourEmission
+            .StateOf(
+                new("a21026", Law.At(1))
+                {
+                    Avg = 20,
+                    Flag = 'D',
+                    Marks = [new("标记", effect, minutes)],
+                },
+                Law.Kiln()
+            )
+            .ShouldBe(state);
 }

@@ -156,6 +156,54 @@ public class SubstituteAmountsTests
     private static void Holds<T>(Gen<T> gen, Func<T, bool> property) =>
         Prop.ForAll(gen.ToArbitrary(), property).Check(Config.QuickThrowOnFailure.WithMaxTest(60));
 
+    [Theory]
+    [InlineData(1, 1)]
+    [InlineData(3, 1)]
+    [InlineData(4, 4)]
+    [InlineData(9, 7)]
+    [InlineData(12, 10)]
+    public void A_quarter_begins_with_its_first_month(int month, int first) => CaptureRate.QuarterOf(new(2026, month, 15)).ShouldBe(new(2026, first, 1));
+
+    [Fact]
+    public void Stopped_hours_are_not_due_and_a_quarter_of_them_has_no_rate()
+    {
+        CaptureRate.ByQuarter(Quarter((0, 1208, AmountState.Stopped), (2000, 100, AmountState.Invalid))).Values.ShouldBe([0.9m]);
+        CaptureRate.ByQuarter(Quarter((0, 2208, AmountState.Stopped))).Values.ShouldBe([null]);
+    }
+
+    [Fact]
+    public void A_gap_in_the_hours_ends_a_run_and_a_calibration_does_not()
+    {
+        var hours = Quarter((1000, 6, AmountState.Missing));
+        hours.RemoveAt(1002);
+        SubstituteAmounts.Calculate(hours, Rule).Select(hour => hour.RunHours).ShouldBe([2, 2, 3, 3, 3]);
+
+        hours = Quarter((900, 1, AmountState.Calibration), (1000, 5, AmountState.OutOfControl), (1002, 1, AmountState.Calibration));
+        var last = SubstituteAmounts.Calculate(hours, Rule)[^1];
+        (last.RunHours, last.LookedBefore).ShouldBe((5, hours[900].Start));
+    }
+
+    [Fact]
+    public void The_hour_just_before_a_run_is_looked_at_and_the_one_after_it_is_not()
+    {
+        var hours = Quarter((1000, 1, AmountState.Missing));
+        (hours[999], hours[1001]) = (hours[999] with { Amount = 50m }, hours[1001] with { Amount = 99m });
+        var found = SubstituteAmounts.Calculate(hours, Rule).ShouldHaveSingleItem();
+        found.Amount.ShouldBe(50m);
+        found.Because.ShouldBe("季度有效数据捕集率99.95%，连续无效1小时，取失效前180个有效小时排放量的最大值50 kg");
+    }
+
+    [Fact]
+    public void Nothing_replaces_a_loss_of_control_when_no_amount_precedes_the_last_check()
+    {
+        var hours = Quarter((10, 2, AmountState.OutOfControl));
+        var found = SubstituteAmounts.Calculate(hours, Rule, [First])[0];
+        (found.Amount, found.LookedBefore).ShouldBe((null, First));
+        found.Because.ShouldContain("无法替代");
+        SubstituteAmounts.Calculate(hours, Rule, [First.AddHours(-1)])[0].Because.ShouldContain("失效前10个");
+        SubstituteAmounts.Calculate(Quarter((0, 2, AmountState.OutOfControl)), Rule)[0].Amount.ShouldBeNull();
+    }
+
     internal static void Example(JsonElement example)
     {
         decimal Number(string name) => decimal.Parse(example.GetProperty(name).GetString()!, CultureInfo.InvariantCulture);

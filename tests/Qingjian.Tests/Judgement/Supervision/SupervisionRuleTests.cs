@@ -134,4 +134,32 @@ public class SupervisionRuleTests
         pulls.Findings.SelectMany(pull => pull.Codes).Except(Law.Book.PatternsOn(DateOnly.MaxValue)!.Patterns.Keys).ShouldBeEmpty();
         pulls.Doubts.SelectMany(pull => pull.Codes).Except(Law.Book.MarkChecksOn(DateOnly.MaxValue)!.All.Select(check => check.Key)).ShouldBeEmpty();
     }
+
+    [Fact]
+    public void A_day_is_red_from_its_multiple_on_and_orange_below()
+    {
+        var rule = Law.Book.SupervisionOn(Law.Day)!;
+        var day = Judge.Day("o", new("w01018", Law.Day, []), Law.Sewage());
+        rule.ColourOf(day with { Multiple = rule.Colours.DayMultipleRed }, 1).ShouldBe("red");
+        rule.ColourOf(day with { Multiple = rule.Colours.DayMultipleRed - 0.001m }, 1).ShouldBe("orange");
+    }
+
+    [Theory]
+    [InlineData(24, null, true)]
+    [InlineData(null, 3, true)]
+    [InlineData(null, null, false)]
+    public void An_order_needs_an_answer_where_it_has_a_time_for_one(int? hours, int? days, bool needed) =>
+        new OrderClass("c", "n", "enterprise", [], hours, days).NeedsAnswer.ShouldBe(needed);
+
+    [Fact]
+    public void A_link_is_late_after_its_interval_and_grace_and_a_packet_from_the_future_is_no_silence()
+    {
+        var (rule, now) = (Law.Book.SupervisionOn(Law.Day)!, DateTimeOffset.UnixEpoch);
+        LinkSilence Assess(int seconds) => LinkSilence.Assess(now.AddSeconds(-seconds), now, TimeSpan.FromSeconds(60), rule, TimeSpan.FromSeconds(30));
+        (Assess(90).State, Assess(91).State, Assess(-5).SilentFor).ShouldBe((LinkState.Online, LinkState.Late, TimeSpan.Zero));
+        LinkSilence.Assess(null, now, TimeSpan.FromSeconds(60), rule).OrderDue.ShouldBeFalse();
+        // A logger that sends once a day is silent after three days, and gets no order before that.
+        LinkSilence AssessDaily(int hours) => LinkSilence.Assess(now.AddHours(-hours), now, TimeSpan.FromDays(1), rule);
+        (AssessDaily(71).OrderDue, AssessDaily(72).OrderDue).ShouldBe((false, true));
+    }
 }

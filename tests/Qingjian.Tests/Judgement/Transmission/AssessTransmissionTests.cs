@@ -111,4 +111,26 @@ public class AssessTransmissionTests
                     && one.InTime!.Value.Received <= one.Completed.Received;
             })
             .Check(Config.QuickThrowOnFailure.WithMaxTest(80));
+
+    [Fact]
+    public void In_an_outage_of_the_platform_an_hour_is_due_only_once_it_has_come_J9()
+    {
+        HourArrival[] hours = [Came(0), Came(1, at: Law.At(1).AddDays(60)), Nothing(2), Came(3, at: Law.At(3).AddDays(60))];
+        var excused = new HashSet<DateTime> { Law.At(0), Law.At(1), Law.At(2) };
+        var day = AssessTransmission.AssessDay(hours, hours, "a21026", Law.Day, Rules, Rule, pendingFrom: Law.At(4), excused);
+        day.Letters[..5].Select(DueCell.Of).ShouldBe([DueCell.Received, DueCell.AfterOutage, DueCell.Outage, DueCell.TooLate, DueCell.Pending]);
+        (day.Completed, day.InTime).ShouldBe((new(3, 2, 2), new(2, 1, 1)));
+    }
+
+    [Fact]
+    public void Only_an_hour_of_which_nothing_is_known_is_pending_and_a_stop_needs_more_than_fifteen_minutes()
+    {
+        HourArrival[] hours = [Came(0, 'D'), Nothing(1, Stop), Nothing(2, Stop with { Minutes = 15 }), Nothing(3, Stop with { Effect = MarkEffect.Invalid })];
+        var day = Day(hours, pending: Law.At(0));
+        Enumerable.Range(0, 4).Select(hour => At(day, hour)).ShouldBe([DueState.Invalid, DueState.Stopped, DueState.Pending, DueState.Pending]);
+        day.InTime.ShouldBe(new(1, 1, 0));
+        (new TransmissionCount(0, 0, 0).Transmission, new TransmissionCount(1, 1, 1).Transmission, new TransmissionCount(1, 1, 1).Product).ShouldBe(
+            (null, 1, 1)
+        );
+    }
 }
