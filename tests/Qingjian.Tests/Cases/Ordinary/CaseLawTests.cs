@@ -342,4 +342,45 @@ public sealed class CaseLawTests
     [InlineData("环境保护法第42条；水污染防治法第10条", "《环境保护法》第四十二条、《水污染防治法》第十条")]
     [InlineData("《水法》第十条", "《水法》第十条")]
     public void Papers_name_articles_in_words(string article, string words) => CaseText.FormatArticle(article).ShouldBe(words);
+
+    // 水污染防治法 art 83: from 100,000 to 1,000,000 yuan.
+    [Theory]
+    [InlineData(99_999, false, "fine-under")]
+    [InlineData(99_999, true, null)]
+    [InlineData(100_000, false, null)]
+    [InlineData(1_000_000, false, null)]
+    [InlineData(1_000_001, true, "fine-over")]
+    public void Both_ends_belong_to_the_range_and_only_a_mitigation_goes_below_it(int fine, bool mitigated, string? refused) =>
+        (BasisRules.Range.FindFirstRefusal(Applied(Choice("V003", "V003/pre_code")) with { Fine = fine, Mitigated = mitigated })?.Code).ShouldBe(refused);
+
+    [Fact]
+    public void A_base_is_above_nought_and_may_have_fen_but_a_number_of_times_is_whole()
+    {
+        Choose("V039", "V039/pre_code", 0).ShouldBe("base-missing");
+        Choose("V039", "V039/pre_code", 100_000.5m).ShouldBeNull();
+        var day = new DateOnly(2026, 9, 1);
+        var tier = Laws.ListCauses(day).SelectMany(cause => Laws.ListCandidates(cause.Code, day, day)).First(c => c.FineBasis == "yuan_per_time");
+        string? CodeOf(decimal? times) => Refuse(new(tier, [tier], "", "", default) { Counted = times }, Firm)?.Code;
+        (CodeOf(null), CodeOf(2.5m), CodeOf(3)).ShouldBe(("count-missing", "base-missing", null));
+    }
+
+    [Fact]
+    public void A_condition_needs_its_facts_unless_no_penalty_is_proposed_yet()
+    {
+        static string? CodeOf(LawChoice basis, bool waits = false) =>
+            BasisRules.Reasons.FindFirstRefusal(new AppliedBasis(basis, Firm, null, null) { ConditionWaits = waits })?.Code;
+        var (plain, serious) = (Choice("V003", "V003/pre_code"), Choice("V046", "V046/pre_code#serious"));
+        (CodeOf(plain), CodeOf(plain with { Found = [Aggravation.Serious] })).ShouldBe((null, "condition-unsaid"));
+        (CodeOf(serious), CodeOf(serious, waits: true), CodeOf(serious with { Condition = "两年内三次" })).ShouldBe(("condition-unsaid", null, null));
+        (plain.MeetsCondition(Aggravation.Serious, true), serious.MeetsCondition(Aggravation.Serious, false)).ShouldBe((false, true));
+        (plain.MeetsCondition(Aggravation.Defied, true), plain.MeetsCondition(Aggravation.Defied, false)).ShouldBe((true, false));
+        (plain with { Found = [Aggravation.Serious] }).MeetsCondition(Aggravation.Serious, false).ShouldBeTrue();
+    }
+
+    [Theory]
+    [InlineData("2026年3月5日，当事人的废水总排口化学需氧量超标排放", true)]
+    [InlineData("废水总排口氨氮超标排放", false)]
+    [InlineData("", false)]
+    public void Facts_are_alike_when_only_the_day_and_the_name_of_the_party_differ(string facts, bool alike) =>
+        OneFine.HasSimilarFacts("2026年4月1日，你单位废水总排口化学需氧量超标排放。", facts).ShouldBe(alike);
 }

@@ -77,6 +77,29 @@ public class CaseTurnTests
         }
     }
 
+    [Fact]
+    public void The_court_is_asked_after_the_last_day_to_contest_the_decision_or_the_outcome_of_its_review()
+    {
+        var caseFile = BuildCase(CaseState.Served, "");
+        caseFile.Decision = null;
+        DeadlineInstance[] clocks = [BuildClock(["review_apply", "60"]), BuildClock(["litigation", "180"]), BuildClock(["instalment", "300"])];
+        DateOnly? Until(params Contest[] contests)
+        {
+            caseFile.Execution = new([]) { Contests = contests };
+            return CourtWindow.ContestedUntil(caseFile, clocks);
+        }
+        var review = new Contest("t", "行政复议", First);
+        Until().ShouldBe(First.AddDays(180));
+        Until(review with { Until = First.AddDays(200) }).ShouldBe(First.AddDays(200));
+        CourtWindow.FindRunningContest(caseFile).ShouldBeNull();
+        Until(review with { Until = First.AddDays(90), FinalOn = First.AddDays(105) }, review).ShouldBe(First.AddDays(105));
+        CourtWindow.FindRunningContest(caseFile).ShouldBe(review);
+
+        CourtWindow.DeferredUntil(caseFile, clocks).ShouldBeNull();
+        caseFile.Execution = new([]) { Deferral = new(First, "", "", []) { Plan = [new(1, First, "other"), new(1, First.AddDays(298), "instalment")] } };
+        CourtWindow.DeferredUntil(caseFile, clocks).ShouldBe(First.AddDays(300));
+    }
+
     private static Case BuildCase(CaseState state, string clocks)
     {
         var caseFile = CaseStateMachineTests.In(state);
