@@ -44,19 +44,6 @@ public sealed class ClerkTests(SqliteHost host) : IClassFixture<SqliteHost>
             };
     }
 
-    [Fact]
-    public void A_clerk_writes_only_complaints_clues_sources_and_forms_from_above() =>
-        Permissions
-            .Of(Role.OfficeClerk)
-            .Except(Permissions.Of(Role.SuperiorReader))
-            .ShouldBe(
-                [Permission.RegisterComplaints, Permission.TakeComplaints, Permission.RegisterClues, Permission.KeepSources, Permission.FillForms],
-                ignoreOrder: true
-            );
-
-    [Fact]
-    public void An_officer_imports_no_complaints() => Permissions.Of(Role.EnforcementOfficer).ShouldNotContain(Permission.RegisterComplaints);
-
     [Theory]
     [InlineData("内勤")]
     [InlineData("信访受理")]

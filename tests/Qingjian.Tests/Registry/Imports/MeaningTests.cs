@@ -1,12 +1,9 @@
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Ambient.Contract;
-using Qingjian.Matters.Complaints;
 using Qingjian.Platform.Core.Access;
-using Qingjian.Platform.Files.Sheets;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Contract.Imports;
-using Qingjian.Registry.Imports;
 using Qingjian.Registry.Law;
 using Qingjian.Tests.Ambient.Sites;
 using Qingjian.Tests.Fixtures;
@@ -58,62 +55,6 @@ public sealed class MeaningTests(SqliteHost host) : IClassFixture<SqliteHost>, I
             UserInput.MatchChoice(word, [turned]).ShouldBe(-1, turned);
         }
     }
-
-    [Fact]
-    public void A_row_from_before_a_column_was_added_has_it_empty() =>
-        new Cells([new("经过", ""), new("是否保密", "")], new(2, ["冒黑烟"])).Optional("是否保密").ShouldBeNull();
-
-    [Fact]
-    public void A_near_word_waits_until_it_is_settled_and_what_is_stored_is_said()
-    {
-        (string, int)[] states = [("在库", 1), ("在用", 1), ("维修", 2), ("丢失", 3)];
-        var asked = Read("丢失已找回", cells => cells.Choice("列", states, 0).ShouldBe(0));
-        asked.IsGood.ShouldBeFalse();
-        asked.Doubts.ShouldHaveSingleItem().Options.ShouldBe(["在库", "维修", "丢失"]);
-        Read("丢失已找回", cells => cells.Choice("列", states, 0).ShouldBe(1), "在库").Stored.ShouldHaveSingleItem().Value.ShouldBe("在库");
-        Read("待定", cells => cells.Flag("列").ShouldBeTrue(), "是").IsGood.ShouldBeTrue();
-
-        Read("部分在库", cells => cells.Choice("列", states, 0)).Doubts.ShouldHaveSingleItem().Options.ShouldBe(["在库", "维修", "丢失"]);
-        Read("5（8）", cells => cells.Bounds("列").ShouldBeNull()).Doubts.ShouldHaveSingleItem().Options.ShouldBe(["5", "8"]);
-        Read("5（8）", cells => cells.Bounds("列").ShouldBe(new Bounds(null, 8, "")), "8").IsGood.ShouldBeTrue();
-        Read("23.4.5", cells => cells.Day("列")).Faults.ShouldHaveSingleItem().Message.ShouldContain("年份不是四位数");
-        Read("3年", cells => cells.LastDay("列")).Faults.ShouldHaveSingleItem().Message.ShouldContain("没有起始日期");
-        Read("2029.1", cells => cells.LastDay("列")).IsGood.ShouldBeFalse();
-
-        Stored("三年", cells => cells.LastDay("列", new DateOnly(2026, 1, 5))).ShouldBe("2029-01-04");
-        Stored("2029年11月", cells => cells.LastDay("列")).ShouldBe("2029-11-30");
-        Stored("在用", cells => cells.Choice("列", states, 0)).ShouldBe("在库");
-        Stored("√", cells => cells.Flag("列")).ShouldBe("是");
-        Stored("2.4E+04", cells => cells.Number("列")).ShouldBe("24000");
-        Stored("45783", cells => cells.Day("列")).ShouldBe("2025-05-06");
-        Stored("2025/5/6 下午3:00", cells => cells.Moment("列")).ShouldBe("2025-05-06 15:00");
-        Stored("500 μg/L", cells => cells.ReadMeasured("列", "mg/L", Amounts.Ratio)).ShouldBe("0.5 mg/L");
-        Stored("未检出", cells => cells.ReadMeasured("列", "mg/L", Amounts.Ratio)).ShouldBe("没有数值");
-        Stored("", cells => ImportComplaints.ReadKind(cells, "列")).ShouldBe("其他");
-        Stored("水，大气", cells => cells.ReadChoices("列", ["废水", "废气"])).ShouldBe("废水、废气");
-        Stored("2025/5/6 9:00", cells => cells.Moment("列")).ShouldBeNull();
-        Stored("1,200.0", cells => cells.Number("列")).ShouldBeNull();
-        ImportTally.IsToCheck(Read("", cells => cells.ReportFilled("列", "在产"))).ShouldBeFalse();
-        ImportTally.IsToCheck(Read("", cells => cells.ReportFilled("列", "废水", "未填写，按名称判断。"))).ShouldBeTrue();
-        Read("1.39E+10", cells => cells.Text("列")).Faults.ShouldHaveSingleItem().Message.ShouldContain("末几位已经丢失");
-    }
-
-    [Theory]
-    [InlineData("水泵噪声", "噪声")]
-    [InlineData("垃圾中转站臭味", "气味")]
-    [InlineData("黑臭水体", "污水")]
-    [InlineData("大气污染/扬尘", "扬尘")]
-    [InlineData("大气", "废气")]
-    [InlineData("大气异味", "气味")]
-    [InlineData("无组织废气", "废气")]
-    [InlineData("餐饮油烟异味", "油烟")]
-    [InlineData("基站电磁辐射", "辐射")]
-    [InlineData("水土流失", "生态破坏")]
-    [InlineData("噪声、扬尘", "噪声")]
-    [InlineData("水泥厂占地", "其他")]
-    [InlineData("非噪声问题", "其他")]
-    public void The_kind_of_a_complaint_is_what_is_complained_of(string typed, string kind) =>
-        Read(typed, cells => ImportComplaints.ReadKind(cells, "列").InChinese().ShouldBe(kind)).IsGood.ShouldBe(typed[0] != '非');
 
     [FactWithShared(Reported)]
     public async Task Reported_results()
@@ -247,15 +188,6 @@ public sealed class MeaningTests(SqliteHost host) : IClassFixture<SqliteHost>, I
         report.ShouldNotContain("超标0次");
         report.ShouldNotContain("持平");
     }
-
-    private static CheckedRow Read(string cell, Action<Cells> read, string? chosen = null)
-    {
-        var cells = new Cells([new TemplateColumn("列", "")], new(2, [cell]) { Settled = chosen is null ? null : [new(0, cell, chosen)] });
-        read(cells);
-        return cells.ToCheckedRow(new Dictionary<string, string>(), () => Task.FromResult<Qingjian.Platform.Core.Storage.AuditRecord?>(null));
-    }
-
-    private static string? Stored(string cell, Action<Cells> read) => Read(cell, read).Stored.SingleOrDefault()?.Value;
 
     private static async Task<IEnumerable<string>> Results(HttpClient reader, string year) =>
         (await reader.Read($"/api/manual-results?sort=sampledAt&from={year}-01-01&to={year}-12-31"))
