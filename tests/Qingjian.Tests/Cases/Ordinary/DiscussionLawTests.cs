@@ -76,4 +76,16 @@ public sealed class DiscussionLawTests
         var penalty = new Penalty(false, 1, []) { Referred = [new("报请人民政府批准责令关闭", "", null)] };
         Under(DiscussionFrom.Hearing).DetermineForNotice(CaseOf(person: false), penalty, Law.Day).OnlyReferred.ShouldBeTrue();
     }
+
+    [Theory]
+    [InlineData(false, false, 1, null)]
+    [InlineData(true, false, 1, "案情复杂")]
+    [InlineData(false, true, 10_000, "涉及重大公共利益")]
+    [InlineData(true, false, 500_000, "罚款 500,000.00 元，达到 500,000.00 元")]
+    public void A_complex_case_or_a_public_interest_is_discussed_by_law_whatever_the_fine(bool complex, bool publicInterest, int fine, string? why)
+    {
+        var (caseFile, penalty) = (CaseOf(person: true), new Penalty(false, fine, []));
+        caseFile.Report = new("", "", penalty, complex, publicInterest, "", "", default);
+        Under(DiscussionFrom.Amounts).DetermineNeed(caseFile, penalty, Law.Day).ShouldBe(new(why));
+    }
 }

@@ -15,6 +15,10 @@ public sealed class JudgeCardTests
     private static CardFacts Facts(int valid, int exceeding, bool over = false) =>
         new(valid, exceeding, over ? [new("二氧化硫", 100.1m, 100m)] : [], false, null, null);
 
+    [Fact]
+    public void An_amount_equal_to_the_permit_is_not_over_it() =>
+        (new YearAmount("二氧化硫", 10, 10).IsOver, new YearAmount("二氧化硫", 10.001m, 10).IsOver).ShouldBe((false, true));
+
     internal static void Example(JsonElement example)
     {
         var finding = JudgeCard.Judge(

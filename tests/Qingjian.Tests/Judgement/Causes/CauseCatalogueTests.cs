@@ -86,4 +86,23 @@ public class CauseCatalogueTests
     [InlineData("yuan", 20000, 200000, 1, 20000, 200000)]
     public void A_range_is_compared_in_yuan(string basis, int min, int max, int counted, int least, int most) =>
         FineRange.Of(min, max, basis, basis == "times_of_disposal_cost" ? 200000 : null, counted).ShouldBe(new FineRange(least, most));
+
+    [Fact]
+    public void A_local_cause_holds_within_and_above_its_area_and_the_nearest_assignment_in_force_counts()
+    {
+        var row = Law.Book.Causes(Law.Day).All[0];
+        var local = row with { Basis = row.Basis with { Area = "611000" } };
+        new[] { "611002", "610000", "610100" }.Select(local.HoldsIn).ShouldBe([true, true, false]);
+        Assignment province = new("省") { Area = "610000", From = Law.Day.AddDays(-9) },
+            city =
+                new("市")
+                {
+                    Area = "611000",
+                    From = Law.Day,
+                    Until = Law.Day,
+                };
+        var assigned = row with { Entry = row.Entry with { Assignments = [province, city] } };
+        new[] { -10, -1, 0, 1 }.Select(days => assigned.FindAssignment("611002", Law.Day.AddDays(days))).ShouldBe([null, province, city, province]);
+        assigned.FindAssignment("440100", Law.Day).ShouldBeNull();
+    }
 }

@@ -133,4 +133,93 @@ public sealed class LighterLawTests
         }
             .CalculateRange(counted)
             .ShouldBe(new(min, max));
+
+    private static Provision Adding(Provision one, string kind, Ordered order = Ordered.Shall, Aggravation? condition = null) =>
+        one with
+        {
+            Tier = one.Tier with { Further = [new([kind], order) { If = condition }] },
+        };
+
+    [Theory]
+    [InlineData(100, 500, LawApplied.Old)]
+    [InlineData(50, 400, LawApplied.ByReview)]
+    public void A_penalty_that_only_the_new_law_orders_speaks_against_it(int min, int max, LawApplied applies) =>
+        Decide(Adding(New(min, max), "责令关闭"), Facts).Applies.ShouldBe(applies);
+
+    [Theory]
+    [InlineData(100, 500, null, LawApplied.New)]
+    [InlineData(200, 600, null, LawApplied.ByReview)]
+    [InlineData(100, 600, null, LawApplied.ByAmount)]
+    [InlineData(100, 600, 100, LawApplied.New)]
+    [InlineData(100, 600, 300, LawApplied.ByReview)]
+    public void A_penalty_that_only_the_old_law_orders_speaks_for_the_new_one_unless_that_fines_more(int min, int max, int? fine, LawApplied applies)
+    {
+        var old = Adding(Old, "责令关闭");
+        ChoiceOfLaw.Decide(old, [old, New(min, max)], Facts with { Fine = Money.Of(fine) })!.Applies.ShouldBe(applies);
+    }
+
+    [Theory]
+    [InlineData("责令关闭", Ordered.May, null, false, Lighter.Neither)]
+    [InlineData("责令关闭", Ordered.May, null, true, Lighter.Old)]
+    [InlineData("责令关闭", Ordered.Shall, Aggravation.Serious, true, Lighter.Neither)]
+    [InlineData("责令关闭", Ordered.Shall, Aggravation.Other, false, Lighter.Neither)]
+    [InlineData("责令关闭", Ordered.Shall, Aggravation.Other, true, Lighter.Old)]
+    [InlineData("没收违法所得", Ordered.Shall, null, true, Lighter.Neither)]
+    public void Another_penalty_weighs_only_where_it_falls_in_this_case(string kind, Ordered order, Aggravation? condition, bool imposed, Lighter lighter) =>
+        Decide(Adding(New(100, 500), kind, order, condition), Facts with { Imposed = imposed ? [kind] : [] })
+            .Consequences.ShouldHaveSingleItem()
+            .Lighter.ShouldBe(lighter);
+
+    [Fact]
+    public void The_fine_of_the_other_table_counts_where_it_was_computed_for_that_article()
+    {
+        Decide(New(100, 600), Facts with { Fine = 200, OtherFine = ("V1/code", 150) }).Applies.ShouldBe(LawApplied.New);
+        Decide(New(100, 600), Facts with { Fine = 200, OtherFine = ("V2/code", 150) }).Applies.ShouldBe(LawApplied.Old);
+        Decide(New(100, 500), Facts with { Fine = 200, TablesDiffer = true }).New!.Fine.ShouldBe(200);
+        Decide(New(150, 150), Facts with { Fine = 200, TablesDiffer = true }).New!.Fine.ShouldBe(150);
+    }
+
+    [Fact]
+    public void A_range_is_not_lighter_than_itself_and_one_without_a_minimum_begins_at_nought()
+    {
+        var range = new FineRange(100, 500);
+        new FineRange[] { range, new(99, 500), new(100, 499), new(100, null) }
+            .Select(each => each.IsLighterThan(range))
+            .ShouldBe([false, true, true, false]);
+        new StatutoryFine { Max = 500 }
+            .CalculateRange(null)
+            .ShouldBe(new(0, 500));
+        new StatutoryFine { Max = 2, Basis = "times_of" }
+            .CalculateRange(50)
+            .ShouldBe(new(0, 100));
+    }
+
+    [Fact]
+    public void A_ground_for_review_applies_only_where_all_that_it_names_holds()
+    {
+        var open = new ReviewGround("V1/code", "");
+        bool Applies(ReviewGround ground, string? tier = "serious") => ground.AppliesTo("夜间倾倒废油", new() { Id = tier }, [PartyForm.LegalPerson], ["警告"]);
+        (Applies(open), Applies(open with { Ordinary = true }), Applies(open with { Ordinary = true }, tier: null)).ShouldBe((true, false, true));
+        Applies(open with { Words = ["废油", "废酸"], Unless = ["白天"], Parties = [PartyForm.LegalPerson], Imposes = ["警告"] }).ShouldBeTrue();
+        ReviewGround[] others =
+        [
+            open with
+            {
+                Words = ["废酸"],
+            },
+            open with
+            {
+                Unless = ["夜间", "白天"],
+            },
+            open with
+            {
+                Parties = [PartyForm.IndividualBusiness],
+            },
+            open with
+            {
+                Imposes = ["责令关闭"],
+            },
+        ];
+        others.Where(ground => Applies(ground)).ShouldBeEmpty();
+    }
 }

@@ -253,4 +253,11 @@ public sealed class FineBoundsTests
         var factor = new DiscretionFactor("F1", name, "", false, true, [.. grades.Split('|').Select((text, index) => new DiscretionOption("", text, index))]);
         (factor.FindGrade(fact, value.ToDecimal())?.Percent).ShouldBe(chosen);
     }
+
+    [Fact]
+    public void The_rounded_fine_is_allowed_in_place_of_the_middle_of_an_interval()
+    {
+        var result = Suggest(General with { Model = "interval", Factors = [], Max = 999_000, Rounding = new(RoundingWay.Down, 10_000) }, "");
+        (result.Allows(540_000, AdjustmentKind.None), result.Allows(549_500, AdjustmentKind.None)).ShouldBe((true, false));
+    }
 }

@@ -341,4 +341,13 @@ public class JudgeHourTests
     [Fact]
     public void An_hour_of_gas_is_not_compared_with_a_day_limit() =>
         Judge.Hour("o", Gas("a34013", 99m), Permitted(LimitPeriod.Day, "10")).Reason.ShouldBe("no-limit");
+
+    [Fact]
+    public void A_permit_that_is_laxer_than_the_standard_is_pointed_out_and_a_compliant_hour_has_no_multiple()
+    {
+        var rules = Law.Kiln(request => request with { Permit = [new("P1", "a34013", LimitPeriod.Hour, "40", "mg/m3", new(2026, 1, 1), null, 10m)] });
+        var verdict = Judge.Hour("o", Gas("a34013", 20m), rules);
+        verdict.Working.ShouldContain(line => line.EndsWith("许可证待核", StringComparison.Ordinal));
+        verdict.Rulings.ShouldNotContain("M42");
+    }
 }

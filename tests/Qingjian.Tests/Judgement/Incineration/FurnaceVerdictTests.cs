@@ -111,4 +111,12 @@ public class FurnaceVerdictTests
             .ShouldSatisfyAllConditions(hour => hour.Kind.ShouldBe(FurnaceHourKind.Judged), hour => hour.Because!.ShouldContain("60小时已经用完"));
         full.Hours[January].Names.ShouldBe("故障");
     }
+
+    [Fact]
+    public void Hours_without_data_count_from_the_start_of_monitoring_to_the_end_of_the_day()
+    {
+        var upkeep = CemsUpkeep.Calculate(new(2026, 1, 3), January.AddHours(46), Year(), _ => false, Rule)!;
+        (upkeep.Before, upkeep.Total).ShouldBe((2 * 60, 26 * 60));
+        CemsUpkeep.Calculate(new(2026, 1, 1), January.AddDays(-5), Year(), _ => false, Rule)!.Total.ShouldBe(24 * 60);
+    }
 }
