@@ -6,7 +6,7 @@ using Qingjian.Mutants;
 // Arguments: the built tests, an expression for the names of their classes, the seconds for one mutant, a project, and folders or files of it.
 var (testLibrary, classes, name) = (Path.GetFullPath(args[0]), new Regex(args[1]), $"Qingjian.{args[3]}");
 var allowance = TimeSpan.FromSeconds(double.Parse(args[2], provider: null));
-var (project, output, areas) = (Path.GetFullPath($"src/{name}"), Path.GetFullPath($"bench/out/mutants/{args[3]}"), args[4..]);
+var (project, output, areas) = (Path.GetFullPath($"src/{name}"), Path.GetFullPath($".run/mutants/{args[3]}"), args[4..]);
 string? FindArea(string file) => areas.FirstOrDefault(area => file.StartsWith(Path.Combine(project, area), StringComparison.Ordinal));
 Directory.CreateDirectory(output);
 var mutants = MutatedProject.Compile(project, file => FindArea(file) is not null, $"{output}/{name}.dll");
