@@ -26,24 +26,6 @@ internal sealed record Seed(DateOnly Today, string ClosedCase, string OpenCase, 
     {
         await using var installation = await place.Open(scheduled: true);
         await City(installation);
-        var seed = await PlayMatters(installation);
-        await Day.RunJobs(installation, []);
-        await File.WriteAllTextAsync(PathIn(place), JsonSerializer.Serialize(seed));
-    }
-
-    /// <summary>Plays the matters twice more in the grown installation, to time what changes data. The first time compiles their code.</summary>
-    public static async Task Act(Place place)
-    {
-        await using var installation = await place.Open(scheduled: false);
-        using var queries = new Queries(place);
-        // All copies have the day of the act on which their case was played, and a new case on that day would be compared with each of them.
-        PlayedCase.SkipDays(40);
-        await PlayMatters(installation);
-        await PlayMatters(installation);
-    }
-
-    private static async Task<Seed> PlayMatters(CrowdInstallation installation)
-    {
         await using var scope = installation.Services.CreateAsyncScope();
         scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
         var registry = scope.ServiceProvider.GetRequiredService<RegistryDb>();
@@ -63,7 +45,21 @@ internal sealed record Seed(DateOnly Today, string ClosedCase, string OpenCase, 
                 }
             )
         );
-        return seed;
+        await Day.RunJobs(installation, []);
+        await File.WriteAllTextAsync(PathIn(place), JsonSerializer.Serialize(seed));
+    }
+
+    /// <summary>Plays two more cases in the grown installation, to time what changes data. The first compiles the code.</summary>
+    public static async Task Act(Place place)
+    {
+        await using var installation = await place.Open(scheduled: false);
+        using var queries = new Queries(place);
+        await using var scope = installation.Services.CreateAsyncScope();
+        scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
+        // All copies have the day of the act on which their case was played, and a new case on that day would be compared with each of them.
+        PlayedCase.SkipDays(40);
+        for (var round = 0; round < 2; round++)
+            await (await PlayedCase.ToServed(installation, scope.ServiceProvider.GetRequiredService<RegistryDb>())).Close(installation);
     }
 
     private static string PathIn(Place place) => Path.Combine(place.Folder, "seed.json");
