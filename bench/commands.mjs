@@ -50,7 +50,7 @@ try {
     timeOnData('PostgreSQL', '--Storage:Kind=Postgres', `--Storage:ConnectionString=${postgres}`)
   }
   console.table(rows)
-  const listed = execFileSync(program, ['--help'], { env, encoding: 'utf8' }).match(/^[a-z][a-z-]+/gm)
+  const listed = execFileSync(program, ['--help'], { env, encoding: 'utf8' }).split('\n\n')[1].match(/^[a-z][a-z-]+/gm)
   console.log(`Not timed: ${[...new Set(listed).difference(new Set(rows.map((row) => row.command)))].join(', ')}`)
 } finally {
   rmSync(work, { recursive: true, force: true })
