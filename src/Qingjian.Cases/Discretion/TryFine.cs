@@ -52,7 +52,10 @@ internal static class TryFine
         var counted = baseName is null ? null : request.Counted;
         var tables = await scales.ListTables(chosen.Basis, counted, ct);
         var trial = new Trial(
-            tiers.ConvertAll(tier => new Option(tier.Key, tier.Said[tier.Basis.Name.Length..].TrimStart('：', '（').Replace("）：", "：", StringComparison.Ordinal))),
+            tiers.ConvertAll(tier => new Option(
+                tier.Key,
+                tier.Said[tier.Basis.Name.Length..].TrimStart('：', '（').Replace("）：", "：", StringComparison.Ordinal)
+            )),
             chosen.Key,
             baseName,
             tables.ConvertAll(each => new Option(each.Rule.Id, each.Rule.Title)),

@@ -3,6 +3,7 @@ import '@/features/ambient/quality/quality.css'
 import { get } from '@/api/client'
 import PublicLinks from '@/features/ambient/quality/PublicLinks.vue'
 import { useAsked } from '@/features/ambient/quality/useAsked'
+import { isOffered } from '@/public/entries'
 import LoadState from '@/ui/LoadState.vue'
 import { useFollowingLoad } from '@/ui/useLoad'
 import { dayName, plainText } from '@/ui/format'
@@ -23,8 +24,9 @@ const monthName = (key: string) => `${key.slice(0, 4)}年${Number(key.slice(5))}
           <option v-for="one in data.months" :key="one" :value="one">{{ monthName(one) }}</option>
         </select>
       </header>
-      <p class="hint">数据至{{ dayName(data.until) }}，共 {{ data.enterprises.length }} 家。超标不等于已认定违法；数据更正后，名单随之更正。</p>
-      <p v-if="!data.enterprises.length" class="card">该月无判定为超标的自动监测数据。</p>
+      <p v-if="!isOffered('/exceedances')" class="card">本局不接收自动监测数据，没有此项名单。</p>
+      <p v-else class="hint">数据至{{ dayName(data.until) }}，共 {{ data.enterprises.length }} 家。超标不等于已认定违法；数据更正后，名单随之更正。</p>
+      <p v-if="!data.enterprises.length && isOffered('/exceedances')" class="card">该月无判定为超标的自动监测数据。</p>
       <section v-for="(row, at) in data.enterprises" :key="at" class="card">
         <header>
           <h2 v-if="row.id"><RouterLink :to="`/sources/${row.id}`">{{ plainText(row.name) }}</RouterLink></h2><h2 v-else>{{ plainText(row.name) }}</h2>
