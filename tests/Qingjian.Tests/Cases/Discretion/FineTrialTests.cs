@@ -45,7 +45,7 @@ public sealed class FineTrialTests(SqliteHost host) : IClassFixture<SqliteHost>
     {
         using var officer = await host.As(Role.EnforcementOfficer, "611002");
         var grades = (await Try(officer, cause, []).Done()).GetProperty("factors")[0].Each("options", "text");
-        grades.Count().ShouldBe(count);
+        grades.Count.ShouldBe(count);
         grades.ShouldAllBe(text => text!.StartsWith(document));
     }
 
