@@ -1,5 +1,4 @@
 using System.Linq.Expressions;
-using System.Reflection;
 using System.Runtime.CompilerServices;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Infrastructure;
@@ -15,7 +14,8 @@ namespace Qingjian.Tests.Fixtures;
 
 /// <summary>Entity Framework makes machine code for reading the rows of each query. A run has thousands of queries and asks most of them only a few
 /// times, so here that code is interpreted until its query has been asked often. The SQL is the same either way.</summary>
-internal class InterpretedQueries(DatabaseDependencies dependencies, RelationalDatabaseDependencies relational) : RelationalDatabase(dependencies, relational)
+internal class InterpretedQueries(DatabaseDependencies dependencies, RelationalDatabaseDependencies relational, ICurrentDbContext current)
+    : RelationalDatabase(dependencies, relational)
 {
     private const int Often = 200;
 
@@ -32,7 +32,7 @@ internal class InterpretedQueries(DatabaseDependencies dependencies, RelationalD
 
     public override Func<QueryContext, TResult> CompileQuery<TResult>(Expression query, bool async)
     {
-        var (run, times) = (Interpreted<TResult>(Dependencies.QueryCompilationContextFactory, query, async), 0);
+        var (run, times) = (Interpreted<TResult>(current.Context, query, async), 0);
         return asked =>
         {
             if (Interlocked.Increment(ref times) == Often)
@@ -41,19 +41,11 @@ internal class InterpretedQueries(DatabaseDependencies dependencies, RelationalD
         };
     }
 
-    protected static Func<QueryContext, TResult> Interpreted<TResult>(IQueryCompilationContextFactory store, Expression query, bool async) =>
-        new Constants().VisitAndConvert(store.Create(async).CreateQueryExecutorExpression<TResult>(query), null).Compile(preferInterpretation: true);
-
-    private sealed class Constants : ExpressionVisitor
+    protected static Func<QueryContext, TResult> Interpreted<TResult>(DbContext db, Expression query, bool async)
     {
-        protected override Expression VisitExtension(Expression node) =>
-            node is LiftableConstantExpression constant ? Expression.Constant(constant.OriginalExpression.Value, node.Type) : base.VisitExtension(node);
-
-        // Only Entity Framework can make an assignment to a read-only field anew.
-        protected override Expression VisitBinary(BinaryExpression node) =>
-            node is { NodeType: ExpressionType.Assign, Left: MemberExpression { Member: FieldInfo { IsInitOnly: true } } field }
-                ? ((MemberExpression)Visit(field)).Assign(Visit(node.Right))
-                : base.VisitBinary(node);
+        var executor = db.GetService<IQueryCompilationContextFactory>().Create(async).CreateQueryExecutorExpression<TResult>(query);
+        var inlined = db.GetService<ILiftableConstantProcessor>().InlineConstants(executor, supportsPrecompiledQuery: false);
+        return ((Expression<Func<QueryContext, TResult>>)inlined).Compile(preferInterpretation: true);
     }
 
     private sealed class Within<TDb> : IDbContextOptionsConfiguration<TDb>

@@ -131,6 +131,7 @@ public sealed class MainDatabase : IDisposable
         // No interceptor sees a fault that comes while rows are being read.
         builder.LogTo((_, level) => level == LogLevel.Error, NoticeDamage);
         builder.ReplaceService<IStructuralTypeMaterializerSource, ModuleDb.NoteTasksRead>().ReplaceService<IModelSource, ModuleModels>();
+        GivenConstants.AddTo(builder);
     }
 
     private void NoticeDamage(EventData eventData)

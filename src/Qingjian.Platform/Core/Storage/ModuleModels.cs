@@ -20,6 +20,9 @@ internal sealed class ModuleModels(ModelSourceDependencies dependencies) : Model
             return model.Value ??= Build(context, modelCreationDependencies);
     }
 
-    private IModel Build(DbContext context, ModelCreationDependencies given) =>
-        given.ModelRuntimeInitializer.Initialize(CreateModel(context, given.ConventionSetBuilder, given.ModelDependencies), designTime: false);
+    private IModel Build(DbContext context, ModelCreationDependencies given)
+    {
+        var model = CreateModel(context, new NeededConventions(given.ConventionSetBuilder), given.ModelDependencies);
+        return given.ModelRuntimeInitializer.Initialize(model, designTime: false);
+    }
 }

@@ -8,13 +8,13 @@ using Xunit;
 
 namespace Qingjian.Tests.Platform.Storage;
 
-/// <summary>The program does not validate its models when it builds them.</summary>
+/// <summary>The program builds its models with few conventions, and does not validate them.</summary>
 public sealed class ModuleModelTests
 {
     [Theory]
     [InlineData("Embedded")]
     [InlineData("Postgres")]
-    public async Task Entity_Framework_accepts_the_model_of_every_module(string store)
+    public async Task The_model_of_every_module_is_valid_and_the_same_as_with_all_conventions(string store)
     {
         var folder = Directory.CreateTempSubdirectory("qingjian-models-");
         await using var app = CompositionRoot.Build([$"--Storage:Kind={store}", "--Storage:ConnectionString=Host=127.0.0.1", $"--Storage:Folder={folder}"]);
@@ -28,8 +28,38 @@ public sealed class ModuleModelTests
         {
             // The model for the design tools is validated as it is built.
             var validated = db.GetService<IDesignTimeModel>().Model;
-            validated.GetEntityTypes().Select(type => type.Name).ShouldBe(db.Model.GetEntityTypes().Select(type => type.Name));
+            Describe(db.Model).Except(Describe(validated)).ShouldBeEmpty();
+            Describe(validated).Except(Describe(db.Model)).ShouldBeEmpty();
         }
         folder.Delete(recursive: true);
     }
+
+    private static IEnumerable<string> Describe(IModel model) =>
+        model.GetEntityTypes().SelectMany(type => Describe(type).Select(line => $"{type.Name}: {line}"));
+
+    private static IEnumerable<string> Describe(IEntityType type) =>
+        [
+            $"{type.GetTableName()} {type.GetViewName()} {type.BaseType?.Name} {type.ConstructorBinding?.ParameterBindings.Count}",
+            .. type.GetProperties().Select(Describe),
+            .. type.GetKeys().Select(key => key.ToDebugString()),
+            .. type.GetForeignKeys().Select(key => key.ToDebugString()),
+            .. type.GetIndexes().Select(index => index.ToDebugString()),
+            .. type.GetNavigations().Select(navigation => navigation.Name),
+            .. type.GetServiceProperties().Select(service => service.Name),
+            .. type.GetComplexProperties().Select(complex => complex.Name),
+            .. type.GetDeclaredQueryFilters().Select(filter => $"{filter.Key} {filter.Expression}"),
+        ];
+
+    private static string Describe(IProperty property) =>
+        string.Join(
+            ' ',
+            property.ToDebugString(),
+            property.FieldInfo?.Name,
+            property.GetColumnName(),
+            property.GetColumnType(),
+            property.GetTypeMapping().Converter?.ProviderClrType,
+            property.GetElementType()?.IsNullable,
+            property.GetValueGeneratorFactory() is null,
+            property.FindAnnotation("Npgsql:ValueGenerationStrategy")?.Value
+        );
 }
