@@ -1,4 +1,5 @@
 using System.Text.Encodings.Web;
+using System.Text.Json.Serialization;
 using Qingjian.Platform.Core.Storage;
 using Qingjian.Platform.Documents.Masking;
 
@@ -101,9 +102,7 @@ public sealed class LanguageModel
         var witnesses = personalTexts.SelectMany(text => masks.SelectMany(mask => mask.FindQuotes(text, onlyKnown: true))).Select(quote => quote.Hidden);
         var placeholders = new Placeholders(personalTexts, new(question.Keep, [.. question.Persons, .. witnesses]));
         var sent = materials.Select(each =>
-            each.Kind == MaterialKind.Public
-                ? new { 名称 = each.Label, 内容 = each.Text }
-                : new { 名称 = placeholders.Hide(each.Label), 内容 = placeholders.Hide(each.Text) }
+            each.Kind == MaterialKind.Public ? new SentMaterial(each.Label, each.Text) : new(placeholders.Hide(each.Label), placeholders.Hide(each.Text))
         );
         return (JsonSerializer.Serialize(sent, ReadableJson), placeholders);
 
@@ -159,6 +158,8 @@ public sealed class LanguageModel
 
     private static AuditRecord BuildAuditRecord(string kind, ModelCall call, string word) =>
         new(kind, "assistant-call", call.Id, $"智能助手“{call.Purpose}”：{word}");
+
+    private sealed record SentMaterial([property: JsonPropertyName("名称")] string Label, [property: JsonPropertyName("内容")] string Text);
 }
 
 /// <summary>Counts the calls of this process.</summary>
