@@ -98,7 +98,7 @@ internal static class Startup
     /// <summary>Runs the program until it is told to stop.</summary>
     public static async Task<int> Serve(string[] settings)
     {
-        await using (var app = CompositionRoot.Build(settings, builder => builder.Services.AddHostedService<ReturnMemory>().AddHostedService<WarmUp>()))
+        await using (var app = CompositionRoot.Build(settings, builder => WarmUp.AddTo(builder.Services.AddHostedService<ReturnMemory>())))
         {
             try
             {

@@ -50,6 +50,14 @@ internal sealed class WarmUp(IServiceProvider services, IHostApplicationLifetime
         "/api/campaigns",
     ];
 
+    private readonly TaskCompletionSource ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    public static void AddTo(IServiceCollection services) =>
+        services
+            .AddSingleton<WarmUp>()
+            .AddHostedService(all => all.GetRequiredService<WarmUp>())
+            .AddSingleton(all => new WarmUpEnd(all.GetRequiredService<WarmUp>().ended.Task));
+
     /// <summary>Requests each address, and returns those that were answered.</summary>
     internal async Task<List<string>> RequestAll(CancellationToken ct)
     {
@@ -83,12 +91,13 @@ internal sealed class WarmUp(IServiceProvider services, IHostApplicationLifetime
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        if (!Background.IsEnabled || !services.GetRequiredService<Node>().HasAnyRole(NodeRoles.Web))
-            return;
-        if (!services.GetRequiredService<IConfiguration>().GetValue("Schedule:Enabled", true))
-            return;
-        await lifetime.WaitUntilStarted(stoppingToken);
-        await RequestAll(stoppingToken);
+        var servesPages = Background.IsEnabled && services.GetRequiredService<Node>().HasAnyRole(NodeRoles.Web);
+        if (servesPages && services.GetRequiredService<IConfiguration>().GetValue("Schedule:Enabled", true))
+        {
+            await lifetime.WaitUntilStarted(stoppingToken);
+            await RequestAll(stoppingToken);
+        }
+        ended.SetResult();
     }
 
     // Calls the endpoint directly, bypassing the middleware, which would count the call, audit the read and cache the response.

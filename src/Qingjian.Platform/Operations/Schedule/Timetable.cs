@@ -13,11 +13,13 @@ internal sealed class Timetable(
     TimeProvider clock,
     ILogger<Timetable> log,
     EarlierRuns? earlierRuns = null,
-    ScheduleHold? hold = null
+    ScheduleHold? hold = null,
+    WarmUpEnd? warmUp = null
 ) : BackgroundService
 {
     // Loggers that resend and pages that reload come first.
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan LongestWarmUp = TimeSpan.FromSeconds(30);
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -31,6 +33,8 @@ internal sealed class Timetable(
         await lifetime.WaitUntilStarted(ct);
         if (hold is not null)
             await hold.Released.WaitAsync(ct);
+        if (warmUp is not null)
+            await warmUp.Reached.WaitAsync(LongestWarmUp, clock, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await Task.Delay(Pause, clock, ct);
         var runs = await LoadEarlierRuns(ct);
         List<Task> repeating = [];
