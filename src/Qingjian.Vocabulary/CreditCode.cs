@@ -20,9 +20,6 @@ public readonly record struct CreditCode
     /// <summary>The 18 symbols.</summary>
     public string Value { get; }
 
-    /// <summary>Symbols 3 to 8: the division where the unit was registered.</summary>
-    public string Division => Value.Substring(2, 6);
-
     /// <summary>Reads a code as typed. Full width, lower case, blanks and hyphens are normalised with a finding; a wrong inner
     /// organisation code under a right check symbol is accepted with a finding (ruling U15). Refused: wrong length, a letter
     /// outside the set (I O S V Z), a wrong check symbol.</summary>

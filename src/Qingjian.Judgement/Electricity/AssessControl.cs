@@ -37,11 +37,7 @@ public enum ControlResult
 /// <param name="Result">How far it was carried out.</param>
 /// <param name="AllowedKwh">What was allowed in the hours of the order; null without baseline.</param>
 /// <param name="Say">Chinese, with numbers.</param>
-public sealed record ControlFinding(ControlResult Result, decimal? AllowedKwh, string Say)
-{
-    /// <summary>More was used than the order and its tolerance allow.</summary>
-    public bool Breach => Result is ControlResult.Partly or ControlResult.NotExecuted;
-}
+public sealed record ControlFinding(ControlResult Result, decimal? AllowedKwh, string Say);
 
 /// <summary>Compares the electricity used for production with an ordered stop or limit (停限产核查).</summary>
 public static class AssessControl

@@ -1,4 +1,3 @@
-using Qingjian.Matters.Inquiry.Clues;
 using Qingjian.Matters.Inquiry.Inspections;
 
 namespace Qingjian.Matters.Samples;
@@ -37,13 +36,6 @@ internal sealed record SampleFacts(
 /// <summary>Lists the samples that are not void, in the order in which they were taken.</summary>
 internal sealed class SampleFactsReader(MattersDb db)
 {
-    public Task<IReadOnlyList<SampleFacts>> ListForClue(Clue clue, CancellationToken ct) =>
-        LoadFacts(
-            db.Set<FieldSample>()
-                .Where(sample => sample.ClueId == clue.Id || db.Inspections.Any(record => record.Id == sample.InspectionId && record.TaskId == clue.TaskId)),
-            ct
-        );
-
     public Task<IReadOnlyList<SampleFacts>> ListForInspection(string inspectionId, CancellationToken ct) =>
         LoadFacts(db.Set<FieldSample>().Where(sample => sample.InspectionId == inspectionId), ct);
 

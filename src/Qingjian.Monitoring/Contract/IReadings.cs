@@ -17,9 +17,6 @@ public interface IReadings
     /// <summary>The oldest or the newest few readings of one logger, in that order. Further readings are not loaded.</summary>
     IReadOnlyList<Reading> Take(string mn, PeriodKind kind, DateTimeOffset from, DateTimeOffset until, int max, bool newestFirst);
 
-    /// <summary>Readings of all loggers in a stretch of time, in no particular order.</summary>
-    IReadOnlyList<Reading> ListAll(PeriodKind kind, DateTimeOffset from, DateTimeOffset until);
-
     /// <summary>Readings of the loggers with these MNs in a stretch of time. A reading whose factors are not accessed costs little.</summary>
     IReadOnlyList<Reading> ListAll(PeriodKind kind, DateTimeOffset from, DateTimeOffset until, IReadOnlySet<string> mns);
 

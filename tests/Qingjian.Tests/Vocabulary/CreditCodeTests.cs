@@ -70,19 +70,6 @@ public class CreditCodeTests
         reading.Findings.Single().Code.ShouldBe("credit-code-organisation");
     }
 
-    [Theory]
-    [InlineData("611000", "611002", true)]
-    [InlineData("610000", "611002", true)]
-    [InlineData("611002", "611002001", true)]
-    [InlineData("611002", "611000", false)]
-    [InlineData("610100", "611002", false)]
-    public void A_division_covers_what_lies_in_it(string outer, string inner, bool covers)
-    {
-        DivisionCode.Read(outer).Try(out var a, out _).ShouldBeTrue();
-        DivisionCode.Read(inner).Try(out var b, out _).ShouldBeTrue();
-        a.Covers(b).ShouldBe(covers);
-    }
-
     [Fact]
     public void A_natural_day_begins_at_sixteen_hours_utc_of_the_day_before()
     {

@@ -90,14 +90,6 @@ internal sealed class Uploads(Plant plant, int place)
         return Write(output, 2111, start.AddMinutes(5));
     }
 
-    /// <summary>A packet without data area or with a few plain fields.</summary>
-    public int Plain(IBufferWriter<byte> output, int command, DateTime qn, Action<DataArea>? fields = null)
-    {
-        area.Clear();
-        fields?.Invoke(area);
-        return Write(output, command, qn);
-    }
-
     private int Write(IBufferWriter<byte> output, int command, DateTime qn, bool backfill = false, int milliseconds = 0)
     {
         // Command and place make QNs of one moment differ.

@@ -105,8 +105,6 @@ internal sealed partial class CaseOrigin(
     private const int MaxSuggested = 5;
     private static readonly Func<Clue, bool> IsHearsay = Clue.IsHearsay.Compile();
 
-    public Task<CaseDraft> BuildDraft(Clue clue, CancellationToken ct) => BuildDraft(clue, [], ct);
-
     /// <summary>Builds the draft of a clue together with other clues on the same matter, merging their dates and text.</summary>
     public Task<CaseDraft> BuildDraft(Clue clue, IReadOnlyList<Clue> relatedClues, CancellationToken ct) => BuildDraft(clue, relatedClues, actTo: null, ct);
 

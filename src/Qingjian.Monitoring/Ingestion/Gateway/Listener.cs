@@ -16,8 +16,6 @@ internal sealed class Listener(SessionServices services, TimeProvider clock, ILo
     /// <summary>The port listened on, once started.</summary>
     public int Port { get; private set; }
 
-    public IReadOnlyCollection<StationSession> Sessions => (IReadOnlyCollection<StationSession>)sessions.Keys;
-
     /// <exception cref="IOException">The port is taken.</exception>
     /// <exception cref="SocketException">The port may not be opened.</exception>
     public void Start()

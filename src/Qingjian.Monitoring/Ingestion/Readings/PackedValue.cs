@@ -33,9 +33,6 @@ internal static class PackedValue
         return length + text.Length;
     }
 
-    public static int Write(Span<byte> to, decimal? value, string? text) =>
-        Write(to, Encoding.UTF8.GetBytes(text ?? value?.ToString(CultureInfo.InvariantCulture) ?? ""));
-
     /// <summary>Returns the number, or the text where it is not a number, or neither where the logger reported "missing".</summary>
     public static (decimal? Number, string? Text) Read(ReadOnlySpan<byte> from, ref int at)
     {

@@ -13,9 +13,6 @@ internal sealed class StoredReadings(IReadingStore store, ArrivedReadings arriva
     public IReadOnlyList<Reading> Take(string mn, PeriodKind kind, DateTimeOffset from, DateTimeOffset until, int max, bool newestFirst) =>
         [.. store.Take(mn, kind, Beijing.LocalSeconds(from), Beijing.LocalSeconds(until), max, newestFirst).Select(ToReading)];
 
-    public IReadOnlyList<Reading> ListAll(PeriodKind kind, DateTimeOffset from, DateTimeOffset until) =>
-        [.. store.ReadAll(kind, Beijing.LocalSeconds(from), Beijing.LocalSeconds(until)).Select(ToReading)];
-
     public IReadOnlyList<Reading> ListAll(PeriodKind kind, DateTimeOffset from, DateTimeOffset until, IReadOnlySet<string> mns) =>
         [.. store.ReadAll(kind, Beijing.LocalSeconds(from), Beijing.LocalSeconds(until), mns).Select(ToLazyReading)];
 

@@ -20,8 +20,6 @@ internal sealed class SqliteFile : IDisposable
 
     public string Path { get; }
 
-    internal sqlite3 Handle => handle;
-
     static SqliteFile() => Batteries_V2.Init();
 
     /// <summary>Opens a file for writing, creating it when absent: WAL, <c>synchronous=FULL</c>, foreign keys on. The settings are

@@ -25,10 +25,6 @@ public static class WholeLists
         CancellationToken ct
     ) => rows.Sorted(query, orders).Select(view).ToAll(ct);
 
-    /// <summary>All rows, unprojected.</summary>
-    public static Task<IReadOnlyCollection<T>> ToAll<T>(this IQueryable<T> rows, ListQuery query, SortKeyMap<T> orders, CancellationToken ct) =>
-        rows.ToAll(query, orders, row => row, ct);
-
     /// <summary>All rows of the requested tab, projected by the database.</summary>
     public static Task<IReadOnlyCollection<TView>> ToAll<T, TView>(
         this IQueryable<T> rows,
@@ -38,10 +34,6 @@ public static class WholeLists
         Expression<Func<T, TView>> view,
         CancellationToken ct
     ) => rows.WhereInTab(tabs, query.State).ToAll(query, orders, view, ct);
-
-    /// <summary>All rows of the requested tab, unprojected.</summary>
-    public static Task<IReadOnlyCollection<T>> ToAll<T>(this IQueryable<T> rows, ListQuery query, SortKeyMap<T> orders, Tabs<T> tabs, CancellationToken ct) =>
-        rows.WhereInTab(tabs, query.State).ToAll(query, orders, ct);
 
     /// <summary>For rows with a text id whose views need further queries. <paramref name="buildViews"/> is given a few hundred rows at a time.</summary>
     public static Task<IReadOnlyCollection<TView>> ToAllInBatches<T, TView>(

@@ -74,9 +74,6 @@ public sealed class MediaServer
     /// <summary>All streams that the media server fetches or receives.</summary>
     public Task<IReadOnlyList<MediaStream>> ListStreams(CancellationToken ct) => connection.List<MediaStream>("paths", ct);
 
-    /// <summary>The last error that the media server logged for a path, in English. Known only in the process that runs the server.</summary>
-    public string? LastFault(string path) => process.LastFault(path);
-
     /// <summary>What is recorded of a path between two instants.</summary>
     public async Task<IReadOnlyList<RecordedSpan>> ListRecordedSpans(string path, DateTimeOffset from, DateTimeOffset to, CancellationToken ct)
     {

@@ -23,8 +23,6 @@ internal enum TrainingSessionState
 /// <summary>培训班: a course given once, by one trainer, for the orders that it serves and whoever else enrols.</summary>
 internal sealed class TrainingSession : IStateful<TrainingSessionState>, IShared
 {
-    public const int MaxSeats = 2000;
-
     public required string Id { get; init; }
     public required string Division { get; init; }
     public required string Guests { get; set; }

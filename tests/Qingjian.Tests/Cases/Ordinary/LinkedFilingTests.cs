@@ -61,7 +61,7 @@ public sealed class LinkedFilingTests(SqliteHost host) : IClassFixture<SqliteHos
             told.Property(each => each.SourceCode).CurrentValue = "public_complaint";
             told.Property(each => each.ThreadId).CurrentValue = "another";
             told.Property(each => each.Content).CurrentValue = "老板天天半夜偷排废水";
-            return await all.GetRequiredService<CaseOrigin>().BuildDraft(clue, default);
+            return await all.GetRequiredService<CaseOrigin>().BuildDraft(clue, [], default);
         });
         draft.Facts.ShouldBeEmpty();
         draft.SuggestedCauses.ShouldContain("V005");

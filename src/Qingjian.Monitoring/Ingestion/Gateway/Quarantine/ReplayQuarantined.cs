@@ -11,7 +11,7 @@ internal sealed record ReplayResult(int Released, IReadOnlyDictionary<string, in
 
 /// <summary>Puts quarantined bytes through admission again under the current registry and names. Admitted packets are stored with their original time of
 /// reception and marked as released. No answer is sent, because the logger is no longer waiting for one.</summary>
-internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, IStations stations, ProtocolRules rules, TimeProvider clock) : IDisposable
+internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, IStations stations, ProtocolRules rules) : IDisposable
 {
     private const int BatchSize = 1000;
     private const int PageSize = 10_000;
@@ -106,9 +106,6 @@ internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, I
         gateway.Commits.Add(rawEntry, frame.Raw, default, wasKept: true);
         return null;
     }
-
-    /// <summary>The current time, for callers that record who released the packets.</summary>
-    public DateTimeOffset Now => clock.GetUtcNow();
 
     public void Dispose() => mutex.Dispose();
 

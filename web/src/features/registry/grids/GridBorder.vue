@@ -15,7 +15,6 @@ import { datumWord } from '../sources/source'
 /** 划定边界: drawn on the map, or taken from a map file or a table of corners. */
 const props = defineProps<{ grid: RowOf<'/api/grids'> }>()
 const open = defineModel<boolean>('open', { required: true })
-const emit = defineEmits<{ done: [] }>()
 
 type Shape = { type: string, coordinates?: unknown }
 const model = ref<{ shape: Shape | null, datum: Schemas['Datum'] }>({ shape: null, datum: 'cgcs2000' })
@@ -72,7 +71,7 @@ const check = () => ({ shape: model.value.shape && !fault.value ? undefined : ['
 </script>
 
 <template>
-  <ActionDialog v-model="model" v-model:open="open" :title="`划定${grid.name}的边界`" verb="保存" :save="save" :check="check" @done="emit('done')">
+  <ActionDialog v-model="model" v-model:open="open" :title="`划定${grid.name}的边界`" verb="保存" :save="save" :check="check">
     <FormField field="shape" label="边界" required>
       <RegionMap :region="grid.division.slice(0, 6)" :areas="areas" :reach="drawnRing && [drawnRing]" :drawing="drawing" label="网格边界" class="border-map"
         @drawn="closeRing" />
