@@ -32,5 +32,5 @@ internal sealed class ForecastSet(AmbientDb db) : IDataset
     public DatasetModel Model => ForecastModel;
 
     public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct) =>
-        ListForecasts.QueryFiltered(db, slice, new()).Select(ListForecasts.View).ToCounted(each => new Row(each), ct);
+        ListForecasts.QueryFiltered(db, slice, new()).Select(ListForecasts.Definition.View).ToCounted(each => new Row(each), ct);
 }

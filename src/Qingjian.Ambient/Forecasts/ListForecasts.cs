@@ -1,4 +1,3 @@
-using System.Linq.Expressions;
 using Qingjian.Ambient.Contract;
 
 namespace Qingjian.Ambient.Forecasts;
@@ -6,6 +5,7 @@ namespace Qingjian.Ambient.Forecasts;
 /// <summary>Lists the forecasts that the statistical model of earlier releases stored.</summary>
 internal static class ListForecasts
 {
+    /// <summary>The list projection. It leaves out the curves, which make up most of a row.</summary>
     internal sealed record Row(
         string Id,
         string SubjectId,
@@ -32,31 +32,11 @@ internal static class ListForecasts
         bool? Reforecast = null
     );
 
-    /// <summary>The list projection. It leaves out the curves, which make up most of a row.</summary>
-    public static readonly Expression<Func<Forecast, Row>> View = f => new Row(
-        f.Id,
-        f.SubjectId,
-        f.Name,
-        f.Division,
-        f.Kind,
-        f.Scale,
-        f.Day,
-        f.IssuedAt,
-        f.IssuedBy,
-        f.Reforecast,
-        f.Method,
-        f.Given,
-        f.Level,
-        f.Days,
-        f.Checks
-    );
-
-    private static readonly ListDefinition<Forecast, Row> Definition = new(
+    public static readonly ListDefinition<Forecast, Row> Definition = new(
         "预报记录",
         Permission.ReadReports,
         ("forecast.export", Forecast.Type, "list"),
-        QueryRows,
-        View
+        QueryRows
     )
     {
         SearchTexts = [f => f.Name],

@@ -10,14 +10,12 @@ internal static class ReadForecast
     /// <param name="Stations">The number of sites whose mean is forecast.</param>
     internal sealed record File(ListForecasts.Row Forecast, int Stations, IReadOnlyList<Factor> Factors);
 
-    private static readonly Func<Forecast, ListForecasts.Row> View = ListForecasts.View.Compile();
-
     public static Outcome<File> Handle([ById<AmbientDb>] Forecast forecast, ISites sites)
     {
         var factors =
             from curve in forecast.Curves
             join factor in sites.FactorsOf(forecast.Kind) on curve.Code equals factor.Code
             select new Factor(factor, curve);
-        return new File(View(forecast), forecast.SiteIds.Count, [.. factors]);
+        return new File(ListForecasts.Definition.ApplyView(forecast), forecast.SiteIds.Count, [.. factors]);
     }
 }

@@ -27,32 +27,7 @@ internal static class ListFindings
         string? Report,
         IReadOnlyList<string> Files,
         DateTimeOffset FoundAt
-    )
-    {
-        public static Row Of(OversightFinding f) =>
-            new(
-                f.Id,
-                f.Division,
-                f.State,
-                f.RoundId,
-                f.Number,
-                f.OrganisationName,
-                f.Units,
-                f.SampleId,
-                f.About,
-                f.Sort,
-                f.Facts,
-                f.Basis,
-                f.Demand,
-                f.MendBy,
-                f.DueAt,
-                f.OwnerName,
-                f.Measures,
-                f.Report,
-                f.Files,
-                f.FoundAt
-            );
-    }
+    );
 
     internal sealed record Filter(string? Organisation = null, [Offered("类别")] EnumParameter<OversightFault>? Fault = null);
 
@@ -62,7 +37,7 @@ internal static class ListFindings
 
     private const string Newest = "-foundAt";
 
-    private static readonly ListDefinition<OversightFinding, Row> Definition = new(
+    public static readonly ListDefinition<OversightFinding, Row> Definition = new(
         "稽查问题",
         Permission.ReadCases,
         ("oversight-finding.export", "oversight-finding", "list"),
@@ -73,7 +48,6 @@ internal static class ListFindings
         SearchTexts = [f => f.Facts, f => f.OrganisationName, f => f.About, f => f.OwnerName],
         DivisionOf = f => f.Division,
         Topic = "oversight-findings",
-        ToRows = Row.Of,
         Sort = Newest,
         OnlyDeclaredSortKeys = true,
         SortKeys =
@@ -111,7 +85,7 @@ internal static class ListFindings
 
     private static Tabs<OversightFinding, OversightFindingState> TabsOf(MattersDb db) => new(f => f.State) { ["late"] = IsLate(db.Now), ["upheld"] = IsUpheld };
 
-    public static bool? Runs(OversightFinding finding) => Definition.HasRunningDeadline(Row.Of(finding));
+    public static bool? Runs(OversightFinding finding) => Definition.HasRunningDeadline(Definition.ApplyView(finding));
 
     private static IQueryable<OversightFinding> QueryFindings(MattersDb db, ListQuery query, Filter filter) =>
         db.Set<OversightFinding>()

@@ -38,7 +38,7 @@ internal static class OversightModule
 
         var findings = app.MapGroup("/api/oversight-findings").WithTags("oversight");
         ListFindings.Map(findings);
-        findings.MapDetails<OversightFinding, ListFindings.Row>(Permission.ReadCases, ListFindings.Row.Of, ListFindings.Runs);
+        findings.MapDetails<OversightFinding, ListFindings.Row>(Permission.ReadCases, ListFindings.Definition.ApplyView, ListFindings.Runs);
         findings.MapWorkflow(OversightStateMachines.OfFinding);
     }
 

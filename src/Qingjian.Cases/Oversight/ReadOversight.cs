@@ -64,7 +64,7 @@ internal static class ReadOversight
         var samples = await db.Set<OversightSample>().AsNoTracking().Where(each => each.RoundId == round.Id).OrderBy(each => each.Place).ToListAsync(ct);
         var findings = await db.Set<OversightFinding>().AsNoTracking().Where(each => each.RoundId == round.Id).OrderBy(each => each.Place).ToListAsync(ct);
         var examines = round.State == OversightState.Examining && round.CheckIsMember(db.Caller) is null;
-        return new Papers(round.Version, examines, samples.ConvertAll(ToSample), findings.ConvertAll(ListFindings.Row.Of));
+        return new Papers(round.Version, examines, samples.ConvertAll(ToSample), findings.ConvertAll(ListFindings.Definition.ApplyView));
 
         Sample ToSample(OversightSample s) =>
             new(s.Id, s.Kind, $"/{AgencyWork.ClassOf(s.Kind)}s/{s.ObjectId}", s.Number, s.Title, s.Drawn, db.Caller.IsAmong(s.Involved), s.ExaminedBy, s.Note);

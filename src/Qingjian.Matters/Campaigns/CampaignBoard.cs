@@ -70,7 +70,7 @@ internal static class CampaignBoard
         {
             var ring = ExamSite.FindNearest(sites, point.Longitude, point.Latitude);
             DateOnly? on = point is { State: PointState.Clean or PointState.Found, VisitedAt: { } at } ? BeijingTime.DayOf(at) : null;
-            return new Spot(ListCampaigns.View(point), point.Version, ring?.Site.Id, ring?.Metres, on, point.PledgedOn);
+            return new Spot(ListCampaigns.Points.ApplyView(point), point.Version, ring?.Site.Id, ring?.Metres, on, point.PledgedOn);
         });
         var problems = await db.Set<Problem>()
             .AsNoTracking()

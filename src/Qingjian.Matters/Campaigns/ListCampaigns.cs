@@ -81,14 +81,13 @@ internal static class ListCampaigns
 
     internal sealed record Filter(string? CampaignId = null);
 
-    private static readonly ListDefinition<CampaignPoint, Point> Points = new(
+    public static readonly ListDefinition<CampaignPoint, Point> Points = new(
         "点位",
         Permission.ReadCases,
         ("campaign-point.export", "campaign-point", "list"),
         Rows
     )
     {
-        ToRows = View,
         Topic = "campaigns",
         SearchTexts = [point => point.Name, point => point.Group, point => point.Note],
         At = point => point.VisitedAt,
@@ -107,7 +106,7 @@ internal static class ListCampaigns
     {
         Points.Map<Filter>(points);
         points.MapGet("/{id}/photos/{file}", DownloadPhoto).Requires(Permission.ReadCases).WithSummary("下载行动点位的照片");
-        points.MapDetails<CampaignPoint, Point>(Permission.ReadCases, View);
+        points.MapDetails<CampaignPoint, Point>(Permission.ReadCases, Points.ApplyView);
     }
 
     private static async Task<Outcome<FileStreamHttpResult>> DownloadPhoto(
@@ -124,24 +123,4 @@ internal static class ListCampaigns
 
     private static IQueryable<CampaignPoint> Rows(MattersDb db, Filter filter) =>
         db.Set<CampaignPoint>().AsNoTracking().WhereEquals(point => point.CampaignId, filter.CampaignId);
-
-    public static Point View(CampaignPoint p) =>
-        new(
-            p.Id,
-            p.CampaignId,
-            p.Division,
-            p.Name,
-            p.EnterpriseId,
-            p.Longitude,
-            p.Latitude,
-            p.Near,
-            p.Group,
-            p.State,
-            p.Note,
-            p.FileIds,
-            p.VisitedBy,
-            p.VisitedAt,
-            p.TaskId,
-            p.ProblemId
-        );
 }

@@ -146,8 +146,6 @@ internal static class ListComplaints
         ["outerDueAt"] = new("来源平台的期限") { Hidden = true },
     };
 
-    private static readonly Lazy<Func<Complaint, Row>> ToBasicRow = new(() => Definition.View.Compile());
-
     public static string CountyOf(string division) => division.Length > 6 ? division[..6] : division;
 
     /// <summary>The first sentence, or as many of its clauses as make a heading.</summary>
@@ -166,7 +164,7 @@ internal static class ListComplaints
     public static void Map(RouteGroupBuilder complaints)
     {
         Definition.Map<Filter>(complaints).WithSummary("列出信访举报");
-        complaints.MapDetails(Permission.ReadCases, (Complaint one) => ToBasicRow.Value(one), one => Definition.HasRunningDeadline(ToBasicRow.Value(one)));
+        complaints.MapDetails(Permission.ReadCases, (Complaint one) => Definition.ApplyView(one), one => Definition.HasRunningDeadline(Definition.ApplyView(one)));
         complaints.MapGet("/{id}/beside", ReadRelated).Requires(Permission.ReadCases).WithSummary("举报件的附件、相似举报、线索和奖励");
         complaints.MapGet("/rates", ReadRates).Requires(Permission.ReadCases).WithSummary("信访举报的办理比率");
     }
@@ -186,7 +184,7 @@ internal static class ListComplaints
         return rows.WhereFigure(filter.Figure?.Value, db, ct);
     }
 
-    private static Row ToListRow(Complaint one, IDivisions divisions) => ToBasicRow.Value(one) with { County = divisions.Find(CountyOf(one.Division))?.Name };
+    private static Row ToListRow(Complaint one, IDivisions divisions) => Definition.ApplyView(one) with { County = divisions.Find(CountyOf(one.Division))?.Name };
 
     private static async Task<Outcome<Beside>> ReadRelated(
         [ById<MattersDb>] Complaint one,

@@ -120,7 +120,7 @@ internal static class HandbookModule
             .WithSummary("导入一部法规（Word 文档、网页或者文本文件）");
         texts.MapGet("/{id}/articles", ShowStatuteTexts.ShowPreview).Requires(Permission.ReadDrafts).WithSummary("法规文本的条文、缺漏和与现用版本的差别");
         texts.MapList(StatuteTextStateMachine.Table, ShowStatuteTexts.Definition);
-        texts.MapDetails(Permission.ReadDrafts, (StatuteText text) => ShowStatuteTexts.ToRow(text));
+        texts.MapDetails(Permission.ReadDrafts, (StatuteText text) => ShowStatuteTexts.Definition.ApplyView(text));
         texts
             .MapGroup("")
             .AddEndpointFilter(ReloadAfterChange)
@@ -131,7 +131,7 @@ internal static class HandbookModule
         var changes = app.MapGroup("/api/statute-changes").WithTags("法规全文");
         changes.MapPost("/", EnterStatuteChange.Handle).Requires(Permission.ConfirmRules).WithSummary("登记法规的废止或暂停适用");
         changes.MapList(StatuteChangeStateMachine.Table, ListStatuteChanges.Definition);
-        changes.MapDetails(Permission.ReadDrafts, (StatuteChange change) => ListStatuteChanges.ToRow(change));
+        changes.MapDetails(Permission.ReadDrafts, (StatuteChange change) => ListStatuteChanges.Definition.ApplyView(change));
         changes
             .MapGroup("")
             .AddEndpointFilter(ReloadAfterChange)

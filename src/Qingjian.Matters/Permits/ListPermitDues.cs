@@ -51,9 +51,7 @@ internal static class ListPermitDues
         ["divisionName"] = new("区县", 16) { Hidden = true },
     };
 
-    private static readonly Lazy<Func<PermitDueRow, Row>> View = new(() => Definition.View.Compile());
-
-    public static Row ToRow(PermitDue due, DateOnly today) => View.Value(ToStoredRow(due, today));
+    public static Row ToRow(PermitDue due, DateOnly today) => Definition.ApplyView(ToStoredRow(due, today));
 
     public static PermitDueRow ToStoredRow(PermitDue due, DateOnly today) =>
         new(

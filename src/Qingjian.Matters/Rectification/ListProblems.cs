@@ -79,8 +79,6 @@ internal static class ListProblems
         ["county"] = new("区县", 12),
     };
 
-    private static readonly Lazy<Func<Problem, Row>> CompiledView = new(Definition.View.Compile);
-
     private static readonly SheetColumns<Standing> DispatchColumns = new()
     {
         ["owner"] = new("责任单位", row => row.Owner, 34),
@@ -92,7 +90,7 @@ internal static class ListProblems
     };
 
     public static Row ToDetailRow(Problem problem) =>
-        CompiledView.Value(problem) with
+        Definition.ApplyView(problem) with
         {
             Proposal = problem.GetProposedStep(),
             DraftDemand = problem.State == ProblemState.Listed ? ProblemPapers.DraftDemand(problem.Matter, problem.Target) : null,

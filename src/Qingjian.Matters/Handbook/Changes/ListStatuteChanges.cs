@@ -32,22 +32,4 @@ internal static class ListStatuteChanges
         ["enteredAt"] = new("登记时间"),
         ["confirmedByName"] = new("核对人", 14) { EmptyText = "未核对" },
     };
-
-    public static Row ToRow(StatuteChange change) =>
-        new(
-            change.Id,
-            change.Law,
-            change.Kind,
-            change.FirstDay,
-            change.LastDay,
-            change.Articles,
-            change.ReplacedBy,
-            change.Document,
-            change.KeepsPapers,
-            change.EnteredByName,
-            change.EnteredAt,
-            change.ConfirmedByName,
-            change.State,
-            change.Version
-        );
 }

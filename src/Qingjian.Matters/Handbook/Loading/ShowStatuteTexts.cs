@@ -56,26 +56,6 @@ internal static class ShowStatuteTexts
         ["confirmedByName"] = new("核对人", 14) { EmptyText = "未核对" },
     };
 
-    public static Row ToRow(StatuteText text) =>
-        new(
-            text.Id,
-            text.Title,
-            text.Name,
-            text.Issuer,
-            text.Document,
-            text.FirstDay,
-            text.LastDay,
-            text.Whole,
-            text.ArticleCount,
-            text.FileId,
-            text.FileName,
-            text.EnteredByName,
-            text.EnteredAt,
-            text.ConfirmedByName,
-            text.State,
-            text.Version
-        );
-
     public static async Task<Outcome<Preview>> ShowPreview(string id, MattersDb db, Statutes statutes, Rulebook book, CancellationToken ct)
     {
         var texts = db.Set<StatuteText>().AsNoTracking();

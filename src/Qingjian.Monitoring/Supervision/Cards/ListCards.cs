@@ -119,27 +119,8 @@ internal static class ListCards
         );
     }
 
-    private static Row View(Card c) =>
-        new(
-            c.Id,
-            c.Period,
-            c.Year,
-            c.Quarter,
-            c.EnterpriseId,
-            c.EnterpriseName,
-            c.Division,
-            c.Colour,
-            c.State,
-            c.Valid,
-            c.Exceeding,
-            c.Share,
-            c.Preview,
-            c.CorrectionDue,
-            c.CorrectedOn,
-            c.PublishedAt,
-            c.CreatedAt,
-            c.Version
-        );
+    // The period is no column, so the rows are made outside the database.
+    private static Row View(Card card) => Definition.ApplyView(card);
 
     // An enterprise sees its card once it is decided.
     private static IQueryable<Card> QueryVisible(MonitoringDb db)

@@ -38,7 +38,7 @@ internal static class HandOver
         string? TakenNote
     );
 
-    private static readonly ListDefinition<DutyHandover, View> Definition = new(
+    public static readonly ListDefinition<DutyHandover, View> Definition = new(
         "交接班记录",
         Permission.ReadDuty,
         ("duty.handover.export", "list", "duty"),
@@ -46,7 +46,6 @@ internal static class HandOver
     )
     {
         Topic = "duty",
-        ToRows = ToView,
         SearchTexts = [h => h.OrganisationName, h => h.GivenBy, h => h.Note],
         Sort = "-givenAt",
         Tabs = new() { { "waiting", "待接班", h => h.TakenAt == null }, { "taken", "已接班", h => h.TakenAt != null } },
@@ -209,23 +208,4 @@ internal static class HandOver
 
     // It takes the query, so that the chosen county does not narrow the list.
     private static IQueryable<DutyHandover> Rows(MonitoringDb db, ListQuery query) => db.Handovers.AsNoTracking().Between(query, h => h.GivenAt);
-
-    public static View ToView(DutyHandover h) =>
-        new(
-            h.Id,
-            h.Version,
-            h.Division,
-            h.OrganisationName,
-            h.ShiftName,
-            h.FromAt,
-            h.ToAt,
-            h.Note,
-            h.OpenItems,
-            h.Handled,
-            h.GivenBy,
-            h.GivenAt,
-            h.TakenBy,
-            h.TakenAt,
-            h.TakenNote
-        );
 }

@@ -88,7 +88,7 @@ internal static class ListShifts
                 [.. currentShifts.Select(s => ToRow(s, now, me))],
                 [.. next.Select(s => ToRow(s, now, me))],
                 myShift is null ? null : ToRow(myShift, now, me),
-                waiting is null ? null : HandOver.ToView(waiting),
+                waiting is null ? null : HandOver.Definition.ApplyView(waiting),
                 await db.Alarms.CountAsync(a => a.AcknowledgedAt == null, ct)
             )
         );

@@ -72,19 +72,7 @@ internal static class ListCorrections
     {
         if (await QueryVisible(db, kinds).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } correction)
             return Refusal.NotFound;
-        var row = new Row(
-            correction.Id,
-            correction.Division,
-            correction.Summary,
-            correction.Kind,
-            correction.Title,
-            correction.Cause,
-            correction.Reason,
-            correction.State,
-            correction.AskedBy,
-            correction.AskedAt,
-            correction.DecidedBy
-        );
+        var row = Definition.ApplyView(correction);
         // A correction may have removed a name that the mask had missed. While the correction waits, the old text is still on the entity's page.
         var kind = correction.State == CorrectionState.Waiting || db.Caller.May(Permission.TriageClues) ? null : kinds.FindByType(correction.ObjectType);
         var changes = correction

@@ -13,9 +13,8 @@ public static class ColumnOrders
         where T : class
     {
         ArgumentNullException.ThrowIfNull(definition);
-        var view = new Lazy<Func<T, TRow>>(definition.View.Compile);
         foreach (var (key, column) in definition.Sheet)
-            definition.SortKeys[key] = entity => column.Value(view.Value(entity));
+            definition.SortKeys[key] = entity => column.Value(definition.ApplyView(entity));
         return definition;
     }
 }

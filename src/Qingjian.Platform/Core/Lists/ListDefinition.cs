@@ -123,6 +123,9 @@ public sealed partial class ListDefinition<T, TRow>
         init => columns[key] = value;
     }
 
+    /// <summary>Converts a loaded entity to its row by <see cref="View"/>, which is compiled at the first call.</summary>
+    public TRow ApplyView(T entity) => GetCompiled(View)(entity);
+
     /// <summary>Whether a deadline of the row is running; null for a list that shows none.</summary>
     public bool? HasRunningDeadline(TRow row) =>
         columns.Values.Any(column => column.IsRunning is not null) ? columns.Values.Any(column => column.IsRunning?.Invoke(row) == true) : null;

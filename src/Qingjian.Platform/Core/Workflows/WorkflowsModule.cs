@@ -82,8 +82,7 @@ public static class WorkflowsModule
         ArgumentNullException.ThrowIfNull(definition);
         group.MapList(stateMachine, definition);
         // The view is compiled when the first entity is opened. Otherwise start-up would pay for every entity type.
-        var view = new Lazy<Func<T, TRow>>(definition.View.Compile);
-        group.MapDetails(definition.Reads, (T entity) => view.Value(entity), entity => definition.HasRunningDeadline(view.Value(entity)));
+        group.MapDetails(definition.Reads, (T entity) => definition.ApplyView(entity), entity => definition.HasRunningDeadline(definition.ApplyView(entity)));
         group.MapWorkflow(stateMachine);
     }
 

@@ -39,7 +39,6 @@ internal static class ShowOwnTraining
         s.PaperId,
         s.Number
     );
-    private static readonly Func<Exam, ListExams.Row> AsRow = ListExams.Definition.View.Compile();
 
     public static async Task<Ok<View>> Handle(StaffDb db, Candidacy candidacy, CancellationToken ct)
     {
@@ -47,7 +46,7 @@ internal static class ShowOwnTraining
         var sessions = db.TrainingSessions.Where(s => s.TrainerId == person || db.Enrolments.Any(each => each.SessionId == s.Id && each.PersonId == person));
         return TypedResults.Ok(
             new View(
-                [.. (await candidacy.ListOpenExams(ct)).Where(each => !each.Begun).Select(each => AsRow(each.Exam))],
+                [.. (await candidacy.ListOpenExams(ct)).Where(each => !each.Begun).Select(each => ListExams.Definition.ApplyView(each.Exam))],
                 await sessions.OrderByDescending(s => s.StartsAt).Select(ListTrainingSessions.Definition.View).ToListAsync(ct),
                 await candidacy.Sittings.OrderByDescending(s => s.BegunAt).Select(AsResult).ToListAsync(ct)
             )

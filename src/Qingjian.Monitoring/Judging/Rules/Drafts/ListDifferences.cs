@@ -1,4 +1,3 @@
-using System.Linq.Expressions;
 using Qingjian.Judgement.Limits;
 
 namespace Qingjian.Monitoring.Judging.Rules.Drafts;
@@ -25,27 +24,11 @@ internal static class ListDifferences
 
     private const string Title = "试算差异清单";
 
-    private static readonly Expression<Func<DraftDifference, Row>> View = d => new Row(
-        d.Position,
-        d.EnterpriseName,
-        d.OutletId,
-        d.OutletName,
-        d.FactorName,
-        d.Period,
-        d.StartAt,
-        d.Change,
-        d.Before,
-        d.After,
-        d.BeforeSentence,
-        d.AfterSentence
-    );
-
     private static readonly ListDefinition<DraftDifference, Row> Definition = new(
         Title,
         Permission.ReadDrafts,
         ("draft.export", "rule-draft", "list"),
-        LoadPage,
-        View
+        LoadPage
     )
     {
         BuildExportHead = (ListQuery query, Filter filter) => new ExportHead(Title, query.Scope, filter.Id),
