@@ -1,4 +1,3 @@
-using System.Globalization;
 using Qingjian.Judgement.Exceedance;
 using Qingjian.Judgement.Incineration;
 using Qingjian.Judgement.Limits;
@@ -13,7 +12,7 @@ public static class DayFinding
     /// <summary>Chinese name of what is judged under a code; null for a usual factor.</summary>
     public static string? NameOf(string code) => FurnaceVerdict.NameOf(code) ?? MarkVerdict.NameOf(code);
 
-    /// <summary>Builds the verdict on a count that is compared with the allowed number.</summary>
+    /// <summary>Builds the verdict on a count or an amount that is compared with the allowed number.</summary>
     internal static Verdict BuildVerdict(
         string subject,
         string code,
@@ -23,7 +22,7 @@ public static class DayFinding
         decimal? value,
         string kind,
         string unit,
-        int limit,
+        decimal limit,
         string clause,
         Rule rule,
         IReadOnlyList<string> working,
@@ -32,7 +31,7 @@ public static class DayFinding
     )
     {
         var citation = RuleCitation.Of(rule) with { Clause = clause };
-        var text = limit.ToString(CultureInfo.InvariantCulture);
+        var text = VerdictJson.FormatNumber(limit);
         var bound = new Limit(
             code,
             LimitPeriod.Day,

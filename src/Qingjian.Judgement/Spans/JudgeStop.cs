@@ -49,7 +49,7 @@ public static class JudgeStop
         ];
         var sentence =
             $"{BeijingTime.InChinese(day.Day)}，{day.Order}要求{day.Measure}期间，{day.Say}，属于{(day.Measure == "停产" ? "停产" : "限产")}期间生产的情形，由生态环境部门现场核实。";
-        return SpanVerdict.Create(
+        return DayFinding.BuildVerdict(
             subject,
             $"power:stop-{orderId[..8]}",
             day.Day,
@@ -59,10 +59,10 @@ public static class JudgeStop
             "electricity",
             "千瓦时",
             Math.Round(allowed, 1),
-            rule.Rule,
             rule.Rule.Clause,
-            [],
+            rule.Rule,
             working,
+            [],
             sentence
         );
     }

@@ -112,7 +112,7 @@ public static class JudgePersistence
         working.Add($"共{counted.Count}{unit}，达到{row.Least}{unit}");
         var sentence = $"{FormatDay(day)}，{name}{mean}在{window}第{counted.Count}次{size}，达到{row.Least}次，{row.Consequence}。";
         IReadOnlyList<string> rulings = row.CountedBy == PersistenceSubject.Enterprise ? ["M40"] : [];
-        return SpanVerdict.Create(
+        return DayFinding.BuildVerdict(
             subject,
             $"{factorCode}:{row.Code}",
             day,
@@ -122,10 +122,10 @@ public static class JudgePersistence
             "count",
             unit,
             row.Least,
-            row.Rule,
             row.Rule.Clause,
-            rulings,
+            row.Rule,
             working,
+            rulings,
             sentence
         );
     }

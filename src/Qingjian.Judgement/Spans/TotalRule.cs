@@ -49,7 +49,7 @@ public static class JudgeTotal
         var sentence =
             $"{BeijingTime.InChinese(total.Day)}，{name}本年累计排放{VerdictJson.FormatNumber(after)}千克，为许可年排放量{VerdictJson.FormatNumber(total.PermitTonnes)}吨的{share}，"
             + (isExceeded ? "超过许可排放量。" : $"已越过{SpanVerdict.FormatPercent(passedShare)}，请合理安排生产，避免超过许可排放量。");
-        return SpanVerdict.Create(
+        return DayFinding.BuildVerdict(
             subject,
             $"{factor}:total",
             total.Day,
@@ -59,10 +59,10 @@ public static class JudgeTotal
             "year-amount",
             "千克",
             permit,
-            rule.Rule,
             isExceeded ? rule.Rule.Clause : $"{rule.Rule.Clause}；提示比例为平台设置",
-            [],
+            rule.Rule,
             working,
+            [],
             sentence
         );
     }
