@@ -28,7 +28,6 @@ public static class SignInModule
     {
         services.AddOptions<AccessOptions>().BindChecked("SignIn").ValidateOnStart();
         services.AddModuleDb<SignInDb>("registry").AddSingleton<SetupCode>().AddScoped<ISuperiors, Superiors>();
-        services.AddScoped<IPostsInCharge, PostsInCharge>();
         services.AddScoped<IOfficeSettings, OfficeQuestions>().AddScoped<IInboxSource, WaitingPostInbox>();
         services.AddIdentityCore<Account>(identity => identity.User.AllowedUserNameCharacters = null!).AddPasswordValidator<PasswordRules>();
         // Identity's own length and digit rules are relaxed, because the password profile decides.
@@ -77,9 +76,9 @@ public static class SignInModule
             .AddScoped<ISignedIn, SignedInPeople>()
             .AddScoped<Platform.Core.Corrections.ICorrectionLookups, CorrectionLookups>()
             .AddScoped<IEndedPosts, PostHolders>()
-            .AddScoped<IPostReaders, PostHolders>()
+            .AddScoped<IPostCallers, PostHolders>()
+            .AddScoped<PostHolders>()
             .AddScoped<Platform.Documents.OfficialSeals.Seals.IOfficials, People.Officials>()
-            .AddScoped<IStaffPosts, People.Officials>()
             .AddScoped<FindDoubtfulAccess>()
             .AddScoped<IInboxSource, LeaversInbox>()
             .AddScoped<Accounts>()

@@ -5,13 +5,8 @@ using Qingjian.Registry.People.SignIn;
 namespace Qingjian.Registry.People;
 
 /// <summary>Names agencies and their staff for official seals and for lists.</summary>
-internal sealed class Officials(RegistryDb registry, SignInDb db) : IOfficials, IStaffPosts
+internal sealed class Officials(RegistryDb registry, SignInDb db, PostHolders holders) : IOfficials
 {
-    private static readonly List<Role> StaffRoles =
-    [
-        .. Enum.GetValues<Role>().Where(role => role != Role.SuperiorReader && Permissions.Of(role).Contains(Permission.ReadCases)),
-    ];
-
     public async Task<IReadOnlyList<Agency>> ListAgencies(CancellationToken ct)
     {
         var all = await registry
@@ -22,27 +17,7 @@ internal sealed class Officials(RegistryDb registry, SignInDb db) : IOfficials, 
         return [.. all.OrderBy(each => each.Division, StringComparer.Ordinal).Select(each => OfficerQuestions.ToCard(each).AsAgency())];
     }
 
-    public Task<IReadOnlyList<Caller>> ListPosts(CancellationToken ct) => Load(db.PostsHeldOn(db.Today).Where(post => StaffRoles.Contains(post.Role)), ct);
-
-    public Task<IReadOnlyList<Caller>> Find(IReadOnlyList<string> divisions, IReadOnlyList<string> personIds, CancellationToken ct) =>
-        Load(
-            db.PostsHeldOn(db.Today)
-                .Where(post =>
-                    post.EnterpriseId == null && (personIds.Contains(post.PersonId) || (divisions.Contains(post.Division) && StaffRoles.Contains(post.Role)))
-                ),
-            ct
-        );
-
-    private async Task<IReadOnlyList<Caller>> Load(IQueryable<Post> posts, CancellationToken ct)
-    {
-        var heldPosts =
-            from post in posts
-            join account in db.Accounts on post.PersonId equals account.PersonId
-            where !account.Disabled
-            orderby post.PersonId, post.Id, account.Id
-            select new { account, post };
-        return (await heldPosts.AsNoTracking().ToListAsync(ct)).ConvertAll(each => Sessions.CallerOf(each.account, each.post, address: null));
-    }
+    public Task<IReadOnlyList<Caller>> ListPosts(CancellationToken ct) => holders.ListAllStaff(ct);
 
     public async Task<bool> HasStaff(string organisationId, CancellationToken ct)
     {

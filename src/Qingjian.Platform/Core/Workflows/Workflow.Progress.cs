@@ -49,8 +49,8 @@ public sealed partial class Workflow<T>
             return [];
         var enterpriseId = summary.EnterpriseId ?? (entity as IOfEnterprise)?.EnterpriseId;
         var posts = await services
-            .GetRequiredService<IPostsInCharge>()
-            .ListPosts([.. entries.Select(DivisionOf).Distinct()], enterpriseId, [.. entries.SelectMany(entry => entry.People).Distinct()], ct);
+            .GetRequiredService<IPostCallers>()
+            .ListInCharge([.. entries.Select(DivisionOf).Distinct()], enterpriseId, [.. entries.SelectMany(entry => entry.People).Distinct()], ct);
         var isOutsider = reader.EnterpriseId is not null || reader.IsOutside || reader.SeesOnlyOwnReports;
         var (turns, waitsForBureau) = (new List<AwaitedTurn>(), false);
         foreach (var alike in entries.GroupBy(entry => entry.Step))

@@ -11,7 +11,7 @@ internal sealed record AwaitedColleagues(TurnRow Entry, IReadOnlyList<Caller> Po
 
 /// <summary>Reads the next steps of a page of rows from the stored inbox entries: one query for the entries, and one for the names if others are
 /// awaited.</summary>
-internal sealed class NextSteps(PlatformDb db, StoredInbox inbox, IEnumerable<EntityStore> stores, IStaffPosts staff) : INextSteps
+internal sealed class NextSteps(PlatformDb db, StoredInbox inbox, IEnumerable<EntityStore> stores, IPostCallers staff) : INextSteps
 {
     private const string TaskType = "task";
 
@@ -115,7 +115,7 @@ internal sealed class NextSteps(PlatformDb db, StoredInbox inbox, IEnumerable<En
         var divisions = rows.Where(row => row.People.Length == 0)
             .Select(row => row.Division.Length < 6 ? db.Caller.DivisionCode : row.Division)
             .SelectMany(code => new[] { code[..6], DivisionScope.CityOf(code), $"{code[..2]}0000" });
-        return await staff.Find([.. divisions.Distinct()], [.. rows.SelectMany(row => NameList.Split(row.People)).Distinct()], ct);
+        return await staff.ListStaff([.. divisions.Distinct()], [.. rows.SelectMany(row => NameList.Split(row.People)).Distinct()], ct);
     }
 
     // A step that names nobody is expected of those who may take it in the smallest area.

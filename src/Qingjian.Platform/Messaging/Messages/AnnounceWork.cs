@@ -10,7 +10,7 @@ namespace Qingjian.Platform.Messaging.Messages;
 /// <summary>Tells each subscriber how many matters have entered his inbox since the last run. The inbox is read as he would read it, so a new kind of work is
 /// announced without being declared here, and he learns of nothing that he may not see. A message holds only the count.</summary>
 [Job("发送新待办提醒")]
-internal sealed class AnnounceWork(PlatformDb db, IPostReaders readers, IServiceScopeFactory scopes, LiveSignals live, ILogger<AnnounceWork> log)
+internal sealed class AnnounceWork(PlatformDb db, IPostCallers readers, IServiceScopeFactory scopes, LiveSignals live, ILogger<AnnounceWork> log)
     : IRecurringJob
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(10);

@@ -2,8 +2,13 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.People.SignIn;
 
-internal sealed class PostHolders(SignInDb db) : IPostHolders, IEndedPosts, IPostReaders
+internal sealed class PostHolders(SignInDb db) : IPostHolders, IEndedPosts, IPostCallers
 {
+    private static readonly List<Role> StaffRoles =
+    [
+        .. Enum.GetValues<Role>().Where(role => role != Role.SuperiorReader && Permissions.Of(role).Contains(Permission.ReadCases)),
+    ];
+
     public async Task<IReadOnlyDictionary<string, string>> ListHolders(Permission permission, CancellationToken ct) =>
         (await ListActivePosts(permission, ct)).DistinctBy(post => post.PersonId).ToDictionary(post => post.PersonId, post => post.Division);
 
@@ -64,6 +69,43 @@ internal sealed class PostHolders(SignInDb db) : IPostHolders, IEndedPosts, IPos
         return posts.Count > 1 ? (holder with { Posts = posts }).InAllPosts() : holder;
     }
 
+    public async Task<IReadOnlyList<Caller>> ListInCharge(
+        IReadOnlyList<string> divisions,
+        string? enterpriseId,
+        IReadOnlyList<string> people,
+        CancellationToken ct
+    )
+    {
+        int[] levels = [0, 2, 4, 6, 9, 12];
+        var areas = divisions.SelectMany(code => levels.Where(end => end <= code.Length).Select(end => code[..end].PadRight(6, '0'))).Distinct().ToList();
+        var (isEverywhere, firm) = (divisions.Contains(""), enterpriseId ?? "-");
+        var held =
+            from post in db.PostsHeldOn(db.Today)
+            join account in db.Accounts on post.PersonId equals account.PersonId
+            where
+                !account.Disabled
+                && (
+                    (post.EnterpriseId == null && (isEverywhere || areas.Contains(post.Division)))
+                    || post.EnterpriseId == firm
+                    || people.Contains(post.PersonId)
+                )
+            orderby post.Since, post.Id, account.Id
+            select new { account, post };
+        return (await held.AsNoTracking().ToListAsync(ct)).ConvertAll(each => Sessions.CallerOf(each.account, each.post, address: null));
+    }
+
+    public Task<IReadOnlyList<Caller>> ListStaff(IReadOnlyList<string> divisions, IReadOnlyList<string> personIds, CancellationToken ct) =>
+        LoadCallers(
+            db.PostsHeldOn(db.Today)
+                .Where(post =>
+                    post.EnterpriseId == null && (personIds.Contains(post.PersonId) || (divisions.Contains(post.Division) && StaffRoles.Contains(post.Role)))
+                ),
+            ct
+        );
+
+    public Task<IReadOnlyList<Caller>> ListAllStaff(CancellationToken ct) =>
+        LoadCallers(db.PostsHeldOn(db.Today).Where(post => StaffRoles.Contains(post.Role)), ct);
+
     public async Task<IReadOnlySet<string>> ListHoldersIn(Permission permission, string division, CancellationToken ct) =>
         (await ListActivePosts(permission, ct))
             .Where(post => division.StartsWith(DivisionScope.Prefix(post.Division), StringComparison.Ordinal))
@@ -74,6 +116,17 @@ internal sealed class PostHolders(SignInDb db) : IPostHolders, IEndedPosts, IPos
     {
         var serving = db.QueryActivePosts();
         return await db.Posts.Where(post => postIds.Contains(post.Id) && !serving.Any(held => held.Id == post.Id)).Select(post => post.Id).ToHashSetAsync(ct);
+    }
+
+    private async Task<IReadOnlyList<Caller>> LoadCallers(IQueryable<Post> posts, CancellationToken ct)
+    {
+        var heldPosts =
+            from post in posts
+            join account in db.Accounts on post.PersonId equals account.PersonId
+            where !account.Disabled
+            orderby post.PersonId, post.Id, account.Id
+            select new { account, post };
+        return (await heldPosts.AsNoTracking().ToListAsync(ct)).ConvertAll(each => Sessions.CallerOf(each.account, each.post, address: null));
     }
 
     private Task<List<Post>> ListActivePosts(Permission permission, CancellationToken ct)
