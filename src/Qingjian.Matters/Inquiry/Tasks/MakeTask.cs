@@ -55,63 +55,18 @@ internal sealed class MakeTask(MattersDb db, IOfficers officers, InquiryLaw law,
     /// officers.</summary>
     public async Task<FieldTask> ForSource(SourceEnterprise source, string element, string matter, CancellationToken ct, DrawDetails? drawn = null)
     {
-        var (number, unit) = await TakeNumberAndUnit(source.Division, ct);
-        var id = NewId.Make();
-        return new FieldTask
-        {
-            Id = id,
-            Number = number,
-            ThreadId = id,
-            State = TaskState.Triaged,
-            DrawId = drawn?.DrawId,
-            DrawnCrew = drawn?.Crew ?? [],
-            Matters = drawn is null ? [] : law.Matters(db.Today).Body.ListCodesFor(source),
-            DueAt = drawn is null ? null : BeijingTime.EndOf(drawn.By),
-            Title = $"{source.Name}：{(drawn is null ? "日常检查" : "双随机抽查")}",
-            Facts = matter,
-            Element = element,
-            EnterpriseId = source.Id,
-            Target = source.Name,
-            Division = source.Division,
-            Place = RaisedClues.DescribePlace(source, outlet: null),
-            InitiatedBy = db.Caller.PersonId,
-            InitiatedByName = db.Caller.Name,
-            InitiatedUnit = unit,
-            InitiatedAt = db.Now,
-            Alert = await alerts.IsUnderAlert(source.Division, source.Id, element, ct),
-            TriagedBy = db.Caller.PersonId,
-        };
+        var (place, purpose) = (RaisedClues.DescribePlace(source, outlet: null), new Purpose(drawn is null ? "日常检查" : "双随机抽查", matter));
+        var task = await CreateTriaged(source.Id, source.Name, source.Division, place, element, purpose, drawn, ct);
+        task.Matters = drawn is null ? [] : law.Matters(db.Today).Body.ListCodesFor(source);
+        task.Alert = await alerts.IsUnderAlert(source.Division, source.Id, element, ct);
+        return task;
     }
 
     /// <summary>Creates a task for a drawn target that has no file in the area: a service body, or a source that has moved away.</summary>
-    public async Task<FieldTask> ForUnfiledTarget(string name, string division, string matter, DrawDetails drawn, CancellationToken ct)
-    {
-        var (number, unit) = await TakeNumberAndUnit(division, ct);
-        var id = NewId.Make();
-        return new FieldTask
-        {
-            Id = id,
-            Number = number,
-            ThreadId = id,
-            State = TaskState.Triaged,
-            DrawId = drawn.DrawId,
-            DrawnCrew = drawn.Crew,
-            DueAt = BeijingTime.EndOf(drawn.By),
-            Title = $"{name}：双随机抽查",
-            Facts = matter,
-            Element = "other",
-            Target = name,
-            Division = division,
-            Place = "经营场所",
-            InitiatedBy = db.Caller.PersonId,
-            InitiatedByName = db.Caller.Name,
-            InitiatedUnit = unit,
-            InitiatedAt = db.Now,
-            TriagedBy = db.Caller.PersonId,
-        };
-    }
+    public Task<FieldTask> ForUnfiledTarget(string name, string division, string matter, DrawDetails drawn, CancellationToken ct) =>
+        CreateTriaged(enterpriseId: null, name, division, "经营场所", "other", new Purpose("双随机抽查", matter), drawn, ct);
 
-    /// <summary>The purpose of a planned visit that is not a routine inspection.</summary>
+    /// <summary>The purpose of a planned visit.</summary>
     /// <param name="Word">Chinese, behind the name of the source: 回头看.</param>
     /// <param name="Matter">What is to be looked at.</param>
     internal sealed record Purpose(string Word, string Matter)
@@ -128,31 +83,9 @@ internal sealed class MakeTask(MattersDb db, IOfficers officers, InquiryLaw law,
     /// <summary>Creates a task to inspect a place for a purpose. The place need not have a file.</summary>
     public async Task<FieldTask> ForPurpose(string? enterpriseId, string name, string division, string place, Purpose purpose, CancellationToken ct)
     {
-        var (number, unit) = await TakeNumberAndUnit(division, ct);
-        var id = NewId.Make();
-        return new FieldTask
-        {
-            Id = id,
-            Number = number,
-            ThreadId = id,
-            State = TaskState.Triaged,
-            ProblemId = purpose.ProblemId,
-            CampaignId = purpose.CampaignId,
-            PointId = purpose.PointId,
-            Title = $"{name}：{purpose.Word}",
-            Facts = purpose.Matter,
-            Element = "other",
-            EnterpriseId = enterpriseId,
-            Target = name,
-            Division = division,
-            Place = place,
-            InitiatedBy = db.Caller.PersonId,
-            InitiatedByName = db.Caller.Name,
-            InitiatedUnit = unit,
-            InitiatedAt = db.Now,
-            Alert = await alerts.IsUnderAlert(division, enterpriseId, "other", ct),
-            TriagedBy = db.Caller.PersonId,
-        };
+        var task = await CreateTriaged(enterpriseId, name, division, place, "other", purpose, drawn: null, ct);
+        task.Alert = await alerts.IsUnderAlert(division, enterpriseId, "other", ct);
+        return task;
     }
 
     /// <summary>Creates a task to inspect again the site of a case's clue. The case's officers have already assessed it, so it waits for a crew.</summary>
@@ -162,6 +95,46 @@ internal sealed class MakeTask(MattersDb db, IOfficers officers, InquiryLaw law,
         (task.State, task.CaseId, task.Facts, task.TriagedBy) = (TaskState.Triaged, caseId, purpose.Matter, db.Caller.PersonId);
         task.TakenOver = true;
         return task;
+    }
+
+    private async Task<FieldTask> CreateTriaged(
+        string? enterpriseId,
+        string name,
+        string division,
+        string place,
+        string element,
+        Purpose purpose,
+        DrawDetails? drawn,
+        CancellationToken ct
+    )
+    {
+        var (number, unit) = await TakeNumberAndUnit(division, ct);
+        var id = NewId.Make();
+        return new FieldTask
+        {
+            Id = id,
+            Number = number,
+            ThreadId = id,
+            State = TaskState.Triaged,
+            DrawId = drawn?.DrawId,
+            DrawnCrew = drawn?.Crew ?? [],
+            DueAt = drawn is null ? null : BeijingTime.EndOf(drawn.By),
+            ProblemId = purpose.ProblemId,
+            CampaignId = purpose.CampaignId,
+            PointId = purpose.PointId,
+            Title = $"{name}：{purpose.Word}",
+            Facts = purpose.Matter,
+            Element = element,
+            EnterpriseId = enterpriseId,
+            Target = name,
+            Division = division,
+            Place = place,
+            InitiatedBy = db.Caller.PersonId,
+            InitiatedByName = db.Caller.Name,
+            InitiatedUnit = unit,
+            InitiatedAt = db.Now,
+            TriagedBy = db.Caller.PersonId,
+        };
     }
 
     private async Task<(string Number, string Unit)> TakeNumberAndUnit(string division, CancellationToken ct)
