@@ -37,7 +37,7 @@ internal sealed class ClueRules(MattersDb db, InquiryLaw law, IDivisions divisio
     public IEnumerable<Rule<Clue>> BuildStoredRules(Clue stored) => BuildRules(stored.RegisteredAt).Select(rule => rule.For<Clue>(ToNewClue));
 
     // Leaves out the subcode, because a correction of the source removes it.
-    private static NewClue ToNewClue(Clue clue) =>
+    public static NewClue ToNewClue(Clue clue) =>
         new()
         {
             SourceCode = clue.SourceCode,

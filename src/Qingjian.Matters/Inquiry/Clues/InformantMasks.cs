@@ -39,18 +39,7 @@ internal sealed class InformantMasks(MattersDb db, ISources sources, InformantFi
     /// <summary>Builds the mask for a stored clue.</summary>
     public Task<InformantMask?> BuildClueMask(Clue clue, CancellationToken ct) =>
         BuildClueMask(
-            new NewClue
-            {
-                SourceCode = clue.SourceCode,
-                FoundAt = clue.FoundAt,
-                EnterpriseId = clue.EnterpriseId,
-                Target = clue.Target,
-                Division = clue.Division,
-                Place = clue.Place,
-                Element = clue.Element,
-                Content = clue.Content,
-                FileIds = clue.FileIds,
-            },
+            ClueRules.ToNewClue(clue) with { FileIds = clue.FileIds },
             clue.PatrolId is not null || db.Caller.Role == Role.GridWorker,
             ct
         );

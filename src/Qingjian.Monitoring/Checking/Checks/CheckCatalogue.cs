@@ -105,18 +105,7 @@ internal static class CheckCatalogue
                 newest.Cure,
                 newest.Source,
                 versions[^1].Rule.TrustInChinese(),
-                [
-                    .. versions.Select(
-                        (version, at) =>
-                            new CheckVersion(
-                                at + 1,
-                                version.Rule.InForceFrom,
-                                version.Rule.Path,
-                                version.Rule.Digest,
-                                CheckWords.DescribeThresholds(version.Find(code)!.Numbers)
-                            )
-                    ),
-                ]
+                [.. versions.Select((version, at) => BuildVersion(at, version.Rule, CheckWords.DescribeThresholds(version.Find(code)!.Numbers)))]
             );
         }
     }
@@ -137,21 +126,12 @@ internal static class CheckCatalogue
                 "核对现场工况记录后更正标记，并上传证明材料。",
                 "标记规则（公告2019年第50号、2022年第21号）",
                 versions[^1].Rule.TrustInChinese(),
-                [
-                    .. versions.Select(
-                        (version, at) =>
-                            new CheckVersion(
-                                at + 1,
-                                version.Rule.InForceFrom,
-                                version.Rule.Path,
-                                version.Rule.Digest,
-                                CheckWords.DescribeMarkCheck(version.All.First(check => check.Code == code))
-                            )
-                    ),
-                ]
+                [.. versions.Select((version, at) => BuildVersion(at, version.Rule, CheckWords.DescribeMarkCheck(version.All.First(check => check.Code == code))))]
             );
         }
     }
+
+    private static CheckVersion BuildVersion(int index, Rule rule, string thresholds) => new(index + 1, rule.InForceFrom, rule.Path, rule.Digest, thresholds);
 
     private static IEnumerable<CheckEntry> ListPacketChecks() =>
         Findings.All.Select(entry => new CheckEntry(
