@@ -164,7 +164,7 @@ internal static class ListComplaints
     public static void Map(RouteGroupBuilder complaints)
     {
         Definition.Map<Filter>(complaints).WithSummary("列出信访举报");
-        complaints.MapDetails(Permission.ReadCases, (Complaint one) => Definition.ApplyView(one), one => Definition.HasRunningDeadline(Definition.ApplyView(one)));
+        complaints.MapDetails<Complaint, Row>(Permission.ReadCases, Definition.ApplyView, one => Definition.HasRunningDeadline(Definition.ApplyView(one)));
         complaints.MapGet("/{id}/beside", ReadRelated).Requires(Permission.ReadCases).WithSummary("举报件的附件、相似举报、线索和奖励");
         complaints.MapGet("/rates", ReadRates).Requires(Permission.ReadCases).WithSummary("信访举报的办理比率");
     }
@@ -184,7 +184,11 @@ internal static class ListComplaints
         return rows.WhereFigure(filter.Figure?.Value, db, ct);
     }
 
-    private static Row ToListRow(Complaint one, IDivisions divisions) => Definition.ApplyView(one) with { County = divisions.Find(CountyOf(one.Division))?.Name };
+    private static Row ToListRow(Complaint one, IDivisions divisions) =>
+        Definition.ApplyView(one) with
+        {
+            County = divisions.Find(CountyOf(one.Division))?.Name,
+        };
 
     private static async Task<Outcome<Beside>> ReadRelated(
         [ById<MattersDb>] Complaint one,

@@ -38,11 +38,7 @@ internal sealed class InformantMasks(MattersDb db, ISources sources, InformantFi
 
     /// <summary>Builds the mask for a stored clue.</summary>
     public Task<InformantMask?> BuildClueMask(Clue clue, CancellationToken ct) =>
-        BuildClueMask(
-            ClueRules.ToNewClue(clue) with { FileIds = clue.FileIds },
-            clue.PatrolId is not null || db.Caller.Role == Role.GridWorker,
-            ct
-        );
+        BuildClueMask(ClueRules.ToNewClue(clue) with { FileIds = clue.FileIds }, clue.PatrolId is not null || db.Caller.Role == Role.GridWorker, ct);
 
     /// <summary>Seals the files of a clue that came from the public, or that names an informant in its text or in a file name. Files of an officer's or a grid
     /// worker's own observations keep their name and position.</summary>

@@ -126,7 +126,11 @@ internal static class CheckCatalogue
                 "核对现场工况记录后更正标记，并上传证明材料。",
                 "标记规则（公告2019年第50号、2022年第21号）",
                 versions[^1].Rule.TrustInChinese(),
-                [.. versions.Select((version, at) => BuildVersion(at, version.Rule, CheckWords.DescribeMarkCheck(version.All.First(check => check.Code == code))))]
+                [
+                    .. versions.Select(
+                        (version, at) => BuildVersion(at, version.Rule, CheckWords.DescribeMarkCheck(version.All.First(check => check.Code == code)))
+                    ),
+                ]
             );
         }
     }
