@@ -9,6 +9,14 @@ internal sealed record LibreOffice(string Program, Version? Version)
     private const string ProductKey = "ProductKey=";
     private static readonly Version FirstWithPdfA = new(7, 4);
 
+    // Until its profile names a version at least as new as its own, LibreOffice tests its graphics at each start, which takes two thirds of a conversion.
+    // It records the version only when it shows a window.
+    private const string ProfileSettings = """
+        <oor:items xmlns:oor="http://openoffice.org/2001/registry">
+        <item oor:path="/org.openoffice.Setup/Product"><prop oor:name="ooSetupLastVersion"><value>999.0</value></prop></item>
+        </oor:items>
+        """;
+
     /// <summary>The newest one on this machine; null if there is none.</summary>
     public static LibreOffice? Find() => Find(Environment.GetEnvironmentVariable("PATH") ?? "", "/opt");
 
@@ -24,6 +32,14 @@ internal sealed record LibreOffice(string Program, Version? Version)
             .Select(Examine)
             .OfType<LibreOffice>()
             .MaxBy(each => each.Version ?? new Version());
+    }
+
+    /// <summary>Gives a new profile the settings for a quick start. LibreOffice adds the rest.</summary>
+    public static void PrepareProfile(string folder)
+    {
+        var settings = Path.Combine(Directory.CreateDirectory(Path.Combine(folder, "user")).FullName, "registrymodifications.xcu");
+        if (!File.Exists(settings))
+            File.WriteAllText(settings, ProfileSettings);
     }
 
     /// <summary>How to install it on this machine, as the end of a sentence.</summary>

@@ -17,8 +17,6 @@ public sealed class PdfConverter : IDisposable
     private static readonly TimeSpan KeptFor = TimeSpan.FromDays(183);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
 
-    // Setting up a LibreOffice profile takes a third of a conversion, so one profile is kept for the life of the program.
-    private readonly string profile = Path.Combine(Path.GetTempPath(), $"qj-office-{NewId.Make()}");
     private readonly MainDatabase database;
     private readonly PaperFaces faces;
     private readonly FontFiles fonts;
@@ -31,6 +29,9 @@ public sealed class PdfConverter : IDisposable
 
     internal PdfConverter(MainDatabase database, PaperFaces faces, FontFiles fonts, DataKeys keys, TimeProvider clock) =>
         (this.database, this.faces, this.fonts, this.keys, this.clock) = (database, faces, fonts, keys, clock);
+
+    /// <summary>The folder of LibreOffice's profile. Setting one up takes a third of a conversion, so it is kept for the life of the program.</summary>
+    internal string Profile { get; } = Path.Combine(Path.GetTempPath(), $"qj-office-{NewId.Make()}");
 
     /// <summary>The PDF bytes, or why there are none: LibreOffice or a Chinese font is missing, or the conversion took longer than 60 s.</summary>
     public async Task<Outcome<byte[]>> Convert(byte[] docx, string sha256, CancellationToken ct) =>
@@ -133,7 +134,7 @@ public sealed class PdfConverter : IDisposable
     {
         string[] arguments =
         [
-            $"-env:UserInstallation=file://{profile}",
+            $"-env:UserInstallation=file://{Profile}",
             "--headless",
             "--norestore",
             "--convert-to",
@@ -142,8 +143,11 @@ public sealed class PdfConverter : IDisposable
             folder,
             .. sources,
         ];
+        LibreOffice.PrepareProfile(Profile);
         using var discarded = File.OpenNullHandle();
         var start = new ProcessStartInfo(soffice, arguments) { StandardOutputHandle = discarded, StandardErrorHandle = discarded };
+        // LibreOffice works on copies of the papers, which it leaves behind when it is killed.
+        start.Environment["TMPDIR"] = folder;
         if (Path.Combine(folder, FontConfigFile) is var table && File.Exists(table))
             start.Environment["FONTCONFIG_FILE"] = table;
         using var process = Process.Start(start)!;
@@ -181,7 +185,7 @@ public sealed class PdfConverter : IDisposable
 
     private void DeleteProfile()
     {
-        if (Directory.Exists(profile))
-            Directory.Delete(profile, recursive: true);
+        if (Directory.Exists(Profile))
+            Directory.Delete(Profile, recursive: true);
     }
 }
