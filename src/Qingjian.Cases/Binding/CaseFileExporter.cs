@@ -115,6 +115,7 @@ internal sealed partial class CaseFileExporter(
             sheets.Add(
                 new($"{(item.Side ? "副卷 " : "")}{item.Title}", item.Docx is { } docx ? await docx() : null, item.InRecord ? null : item.File)
                 {
+                    IsGenerated = item.Paper is null,
                     StampedPdf = item.Stamped is { } stamped ? (await db.LoadStampedFiles(stamped, ct)).Pdf : null,
                     SignedScans = item.SignedScans,
                 }

@@ -55,7 +55,7 @@ internal static class PrintInspection
         if (record.State != InspectionState.Sealed)
             return Refusal.Of("record-not-sealed", "笔录封存后才能下载文书。");
         var paper = await printed.RenderDocx(record, ct);
-        if (converter is not null && !(await converter.Convert(paper, Convert.ToHexStringLower(SHA256.HashData(paper)), ct)).Try(out paper, out var why))
+        if (converter is not null && !(await converter.ConvertGenerated(paper, ct)).Try(out paper, out var why))
             return why.WithStatus(StatusCodes.Status503ServiceUnavailable);
         await auditTrail.Record(new AuditRecord("inspection.print", "inspection", id, $"下载笔录文书 {record.Number}"), ct);
         return TypedResults.File(

@@ -139,7 +139,6 @@ internal static class FontSettings
         CancellationToken ct
     )
     {
-        // A PDF is cached by the digest of its text, so the text has to change with the fonts.
         var version = (await settingsStore.LoadState(Group, ct)).Version;
         var lines = (await faces.Refresh(ct)).Select(each => new Paragraph($"{each.Face.Use}应为{each.Face.Name}，现用{each.By}。"));
         var paper = new PaperContent(
@@ -149,8 +148,8 @@ internal static class FontSettings
             Number: null,
             [new Paragraph("一、字体对照", ParagraphKind.Heading), .. lines, new Paragraph($"本样张按第{version}次保存的设置生成，不是执法文书。")]
         );
-        return (await converter.Convert([PaperWriter.Write(paper, PaperLook.Official, DateTimeOffset.UnixEpoch)], ct)).Try(out var pdfs, out var why)
-            ? TypedResults.File(pdfs[0], "application/pdf", "文书字体样张.pdf")
+        return (await converter.ConvertGenerated(PaperWriter.Write(paper, PaperLook.Official, DateTimeOffset.UnixEpoch), ct)).Try(out var pdf, out var why)
+            ? TypedResults.File(pdf, "application/pdf", "文书字体样张.pdf")
             : why;
     }
 

@@ -11,6 +11,9 @@ namespace Qingjian.Platform.Documents.Papers.Issuing;
 /// <param name="File">A stored PDF or photo; anything else cannot be bound.</param>
 public sealed record BoundSheet(string Title, byte[]? Docx, StoredFile? File)
 {
+    /// <summary>Whether the DOCX is written anew for each request, as that of a record is, and not stored, as that of an issued paper is.</summary>
+    public bool IsGenerated { get; init; }
+
     /// <summary>The PDF of a paper that bears the official seal, which is bound in place of the DOCX.</summary>
     public byte[]? StampedPdf { get; init; }
 
@@ -60,7 +63,7 @@ public sealed class BoundFile(PdfConverter converter, FileStore files)
             firstPages.Add(ofSheet.Count == 0 ? null : pages + 1);
             pages += ofSheet.Sum(part => part.Pdf.PageCount);
         }
-        return (await converter.Convert([catalogue(firstPages)], ct)).Try(out var cataloguePdf, out why) ? Join(Open(cataloguePdf[0])!, parts, sheets) : why;
+        return (await converter.ConvertGenerated(catalogue(firstPages), ct)).Try(out var front, out why) ? Join(Open(front)!, parts, sheets) : why;
     }
 
     /// <summary>Puts papers one behind the other for the printer, without a catalogue or running numbers.</summary>
@@ -115,7 +118,7 @@ public sealed class BoundFile(PdfConverter converter, FileStore files)
     private async Task<Outcome<List<BoundPart>[]>> LoadParts(IReadOnlyList<BoundSheet> sheets, Func<int, Task> onProgress, CancellationToken ct)
     {
         var papers = Enumerable.Range(0, sheets.Count).Where(at => sheets[at] is { Docx: not null, StampedPdf: null, SignedScans: [] }).ToList();
-        if (!(await converter.Convert([.. papers.Select(at => sheets[at].Docx!)], onProgress, ct)).Try(out var converted, out var why))
+        if (!(await converter.ConvertSheets(papers.ConvertAll(at => sheets[at]), onProgress, ct)).Try(out var converted, out var why))
             return why;
         var parts = new List<BoundPart>[sheets.Count];
         foreach (var (at, pdf) in papers.Zip(converted))

@@ -83,6 +83,14 @@ internal sealed class PaperFaces(IOptions<FontOptions> options, ILogger<PaperFac
         return table;
     }
 
+    /// <summary>A text that changes when a font is installed, uploaded, removed or chosen for a face.</summary>
+    public async Task<string> DescribeFonts(CancellationToken ct)
+    {
+        var (installed, fonts) = (await FontFiles.ListInstalled(ct) ?? [], options.Value);
+        string[] facts = [.. installed, .. fonts.Files.Select(file => file.Sha256), .. fonts.Faces.Select(face => $"{face.Key}={face.Value}")];
+        return string.Join('\n', facts.Order(StringComparer.Ordinal));
+    }
+
     /// <summary>A pure function that picks a stand-in for each face, given the available families and those that were chosen for faces.</summary>
     public static IReadOnlyList<StandIn> ChooseStandIns(IReadOnlySet<string> families, IReadOnlyDictionary<string, string>? chosen = null) =>
         [

@@ -42,7 +42,23 @@ public sealed class PdfConverter : IDisposable
 
     /// <summary>Converts several papers, repeatedly reporting how many are ready.</summary>
     public Task<Outcome<IReadOnlyList<byte[]>>> Convert(IReadOnlyList<byte[]> papers, Func<int, Task> onProgress, CancellationToken ct) =>
-        ConvertCached([.. papers.Select(docx => (docx, System.Convert.ToHexStringLower(SHA256.HashData(docx))))], onProgress, ct);
+        ConvertCached([.. papers.Select(docx => (docx, Digest(docx)))], onProgress, ct);
+
+    /// <summary>Converts a DOCX that is written anew for each request. Its PDF is used again while its content and the fonts stay the same.</summary>
+    public async Task<Outcome<byte[]>> ConvertGenerated(byte[] docx, CancellationToken ct) =>
+        await Convert(docx, ContentDigest.Compute(docx, await DescribeSetup(ct)), ct);
+
+    /// <summary>Converts the DOCX of issued papers and of generated sheets in one run.</summary>
+    internal async Task<Outcome<IReadOnlyList<byte[]>>> ConvertSheets(IReadOnlyList<BoundSheet> sheets, Func<int, Task> onProgress, CancellationToken ct)
+    {
+        var setup = sheets.Any(sheet => sheet.IsGenerated) ? await DescribeSetup(ct) : "";
+        var papers = sheets.Select(sheet => (sheet.Docx!, sheet.IsGenerated ? ContentDigest.Compute(sheet.Docx!, setup) : Digest(sheet.Docx!)));
+        return await ConvertCached([.. papers], onProgress, ct);
+    }
+
+    private async Task<string> DescribeSetup(CancellationToken ct) => $"{LibreOffice.Find()?.Version}\n{await faces.DescribeFonts(ct)}";
+
+    private static string Digest(byte[] docx) => System.Convert.ToHexStringLower(SHA256.HashData(docx));
 
     private async Task<Outcome<IReadOnlyList<byte[]>>> ConvertCached(
         IReadOnlyList<(byte[] Docx, string Sha256)> papers,
@@ -72,7 +88,7 @@ public sealed class PdfConverter : IDisposable
     }
 
     /// <summary>Deletes the cached PDF of a paper that could not be sealed, so that it is made again once the missing font is there.</summary>
-    public void Forget(byte[] docx) => File.Delete(CachePath(System.Convert.ToHexStringLower(SHA256.HashData(docx))));
+    public void Forget(byte[] docx) => File.Delete(CachePath(Digest(docx)));
 
     /// <summary>Whether the PDF of the DOCX with this digest is there already.</summary>
     internal bool IsCached(string sha256) => File.Exists(CachePath(sha256));
