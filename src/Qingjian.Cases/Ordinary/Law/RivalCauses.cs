@@ -9,12 +9,13 @@ internal static class RivalCauses
 
     private const string NoiseTier = "noise";
 
-    /// <summary>Lists the candidates of the other article; empty for a violation that is no exceedance.</summary>
+    /// <summary>Lists the candidates of the other article; empty for a violation that is no exceedance. The tier for noise is left out, and so is
+    /// its predecessor, which belongs to another cause.</summary>
     /// <param name="element">The environmental element of the case; one that is neither water nor air leaves both open.</param>
     public static IReadOnlyList<LawCandidate> ListRivalCandidates(this CaseLaw law, Case caseFile, Violation one, string? element, DateOnly today) =>
         [
             .. ListRivals(one.CauseCode, element)
-                .SelectMany(code => law.ListCandidates(caseFile, one with { CauseCode = code }, today))
+                .SelectMany(code => law.ListCandidates(caseFile, one with { CauseCode = code }, today).Where(each => each.Code == code))
                 .Where(each => each.Tier?.Id != NoiseTier),
         ];
 
