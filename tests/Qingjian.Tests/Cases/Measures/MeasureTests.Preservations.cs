@@ -46,6 +46,35 @@ public sealed partial class MeasureTests
     }
 
     [Fact]
+    [Trait("run", "quick")]
+    public async Task The_terms_of_a_registration_count_from_when_it_was_made_and_not_from_when_it_is_entered()
+    {
+        var story = await Investigating(host);
+        story.Day(9, 16, 15);
+        var (urgent, approved) = (await story.Preserving(), await story.Preserving("药剂单据"));
+        var yesterday = story.Kept();
+        var agreed = yesterday.With(new { urgency = "沈卫东14时50分微信同意" });
+        story.Day(9, 17, 9);
+        await urgent.Refused(story.Officer, "keep", yesterday, "not-approved", "处罚办法第三十二条");
+        await urgent.Refused(story.Officer, "keep", agreed.With(new { bothOfficers = false }), "two-officers", "行政处罚法第四十二条");
+        await urgent.Refused(story.Officer, "keep", agreed.With(new { presence = "refused" }), "no-witness", "处罚办法第三十二条");
+        await urgent.Refused(story.Officer, "keep", agreed.With(new { at = CaseStory.Beijing(2026, 9, 17, 10) }), "measure-time", "不得晚于当前时间");
+        await urgent.Act(story.Officer, "keep", agreed);
+        (await urgent.Says("state")).ShouldBe("unapproved");
+        // Seven working days: Sunday, 20 September, is one, and the 25th is a holiday.
+        (await urgent.Clock("provisional_registration")).Text("dueOn").ShouldBe("2026-09-24");
+        (await urgent.Clock("provisional_registration_backfill"))["dueAt"]!.GetValue<DateTimeOffset>().ShouldBe(CaseStory.Beijing(2026, 9, 17, 15));
+
+        story.Day(9, 17, 16);
+        await approved.Act(story.Leader, "approve", Why);
+        await approved.Refused(story.Officer, "keep", agreed, "approval-late", "处罚办法第三十二条");
+        await approved.Act(story.Officer, "keep", story.Kept());
+        (await approved.Says("state")).ShouldBe("kept");
+        (await approved.Clock("provisional_registration")).Text("dueOn").ShouldBe("2026-09-28");
+        (await approved.Clocks("provisional_registration_backfill")).ShouldBeEmpty();
+    }
+
+    [Fact]
     public async Task An_urgent_registration_is_approved_within_24_hours_and_lapses_by_itself_after_seven_working_days()
     {
         var story = await CaseStory.Begin(host);

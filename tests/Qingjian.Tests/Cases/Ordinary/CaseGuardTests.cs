@@ -20,6 +20,7 @@ namespace Qingjian.Tests.Cases.Ordinary;
     typeof(AnswerStatement),
     typeof(DecideCase),
     typeof(DiscussCase),
+    typeof(NoticeHearing),
     typeof(OrderRectification),
     typeof(RecordStatement),
     typeof(SubmitToDiscussion),
@@ -62,6 +63,82 @@ public abstract class CaseGuardTests(HostFixture host)
         story.Day(10, 23);
         using var officerAsHead = await host.As(Role.BureauLeader, "611000", name: "顾长河", personId: story.SecondId);
         await story.Refused(officerAsHead, "decide", new { }, "same-person");
+    }
+
+    [Fact]
+    public async Task A_hearing_is_told_seven_working_days_ahead_and_held_by_people_who_never_investigated()
+    {
+        var story = await CaseStory.Begin(host);
+        await story.ToInvestigation();
+        await story.AssessAndReport();
+        await story.ReviewAndNotify();
+        var people = new List<string>();
+        foreach (var name in "方正 接替者 甲听证 乙听证 丙听证 丁听证".Split(' '))
+            people.Add(await host.AddColleague(name, new(2028, 1, 1)));
+        var (chair, successor, assessors) = (people[0], people[1], people[2..]);
+        await story.Refused(story.Officer, "hearing/notice", Notice(), "hearing-not-asked");
+        await story.Act(story.Party, "hearing-request", new { reason = "" });
+        await story.Act(
+            story.Leader,
+            "replace-officer",
+            new
+            {
+                personId = story.SecondId,
+                successorId = successor,
+                reason = "调离",
+            }
+        );
+
+        foreach (
+            var (notice, code, said) in new (object, string, string)[]
+            {
+                (Notice(day: 21), "hearing-too-soon", "最早可以定在2026年10月22日"),
+                (Notice(recorderName: "秦雪峰"), "same-person", "秦雪峰是本案的调查人员"),
+                (Notice(recorderName: " 顾长河 "), "same-person", "顾长河是本案的原调查人员"),
+                (Notice(chairId: story.SecondId), "same-person", "顾长河"),
+                (Notice(assessorIds: [assessors[0], successor]), "same-person", "接替者"),
+                (Notice(assessorIds: [chair]), "hearing-bench", "主持人"),
+                (Notice(assessorIds: [assessors[0], assessors[0]]), "hearing-bench", "重复"),
+                (Notice(assessorIds: [.. assessors, story.DeputyId]), "hearing-bench", "最多4名"),
+                (Notice(secret: "trade"), "hearing-secret", "secretReason"),
+                (Notice(secretReason: "涉及配方"), "hearing-secret", "第六十四条"),
+            }
+        )
+            await story.RefusedUnder(said, story.Officer, "hearing/notice", notice, code);
+
+        var first = (await story.Act(story.Officer, "hearing/notice", Notice()))["paperId"];
+        await story.Act(story.Officer, "hearing/notice", Notice(assessorIds: assessors, secret: "trade", secretReason: "涉及配方"));
+        var words = await story.Words("DOC20");
+        foreach (var told in "方正 甲听证 丁听证 李记 涉及配方".Split(' '))
+            words.ShouldContain(told);
+        var service = new
+        {
+            method = "direct",
+            receiver = "吕桐",
+            place = "办公室",
+            receivedOn = "2026-10-13",
+        };
+        await story.Refused(story.Officer, $"papers/{first}/serve", service, "paper-cancelled");
+
+        // Today is Tuesday, 13 October, the seventh working day before the 22nd.
+        object Notice(
+            int day = 22,
+            string recorderName = "李记",
+            string? chairId = null,
+            List<string>? assessorIds = null,
+            string? secret = null,
+            string? secretReason = null
+        ) =>
+            new
+            {
+                at = CaseStory.Beijing(2026, 10, day, 9),
+                place = "听证室",
+                chairId = chairId ?? chair,
+                recorderName,
+                assessorIds,
+                secret,
+                secretReason,
+            };
     }
 
     [Fact]

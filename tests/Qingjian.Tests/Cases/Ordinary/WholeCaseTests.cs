@@ -1,15 +1,9 @@
 using System.Text.Json.Nodes;
-using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Cases.Ordinary.DecisionStage;
 using Qingjian.Cases.Ordinary.InvestigationStage;
 using Qingjian.Cases.Ordinary.NoticeStage;
 using Qingjian.Cases.Ordinary.Officers;
 using Qingjian.Cases.Ordinary.Parties;
-using Qingjian.Platform.Core.Storage;
-using Qingjian.Registry;
-using Qingjian.Registry.Contract;
-using Qingjian.Registry.People;
 using Qingjian.Tests.Fixtures;
 using Xunit;
 
@@ -86,38 +80,5 @@ public sealed partial class WholeCaseTests(SqliteHost host) : IClassFixture<Sqli
                 .Select(finding => (string)finding!["sentence"]!),
         ];
 
-    private async Task<string> Colleague(string name, DateOnly certifiedUntil)
-    {
-        var id = NewId.Make();
-        await host.InScope(async all =>
-        {
-            var db = all.GetRequiredService<RegistryDb>();
-            var bureau = await db.Organisations.FirstAsync(o => o.Kind == OrganisationKind.Bureau);
-            db.Add(
-                new Person
-                {
-                    Id = id,
-                    Division = CaseStory.County,
-                    OrganisationId = bureau.Id,
-                    Name = name,
-                    JobTitle = "科员",
-                }
-            );
-            db.Add(
-                new Certificate
-                {
-                    Id = NewId.Make(),
-                    PersonId = id,
-                    Number = $"DEMO{id[..8]}",
-                    Issuer = "演示省司法厅",
-                    Area = "611000",
-                    ValidFrom = new(2023, 3, 1),
-                    ValidTo = certifiedUntil,
-                }
-            );
-            await db.Commit(new AuditRecord("test.seed", "test", id, "测试数据"), default);
-            return 0;
-        });
-        return id;
-    }
+    private Task<string> Colleague(string name, DateOnly certifiedUntil) => host.AddColleague(name, certifiedUntil);
 }
