@@ -106,6 +106,9 @@ public abstract class AdministrationTests(HostFixture host) : IDisposable
     public async Task Health_hears_other_programs_and_a_job_runs_when_asked()
     {
         using var admin = await host.As(Role.SystemAdministrator);
+        (await admin.PostAsync("/api/jobs/Platform-Unknown/run", null).Refused()).Status.ShouldBe(404);
+        var idle = await Pulse();
+        (idle.Text("state"), idle.GetProperty("everySeconds").GetInt32(), idle.GetProperty("machine").GetString()).ShouldBe(("idle", 60, null));
         await admin.PostAsync("/api/jobs/Platform-TellPulse/run", null).Done();
         (await Until(admin, "/api/jobs?q=运行状况", jobs => jobs.Each("items", "state") is ["done"]))
             .GetProperty("items")[0]
@@ -122,13 +125,35 @@ public abstract class AdministrationTests(HostFixture host) : IDisposable
             FaultAt = own.At,
             StartedAt = own.At,
         };
-        var report = JsonSerializer.Serialize(own with { Id = "b", Machine = "second", Version = "0.0.9", Jobs = [failing] }, JsonSerializerOptions.Web);
+        var running = new JobRun("Platform-TellPulse")
+        {
+            Running = true,
+            Runs = 2,
+            Failures = 1,
+            StartedAt = own.At.AddSeconds(1),
+        };
+        var report = JsonSerializer.Serialize(
+            own with
+            {
+                Id = "b",
+                Machine = "second",
+                Version = "0.0.9",
+                Jobs = [failing, running],
+            },
+            JsonSerializerOptions.Web
+        );
         await host.InScope(all => all.GetRequiredService<PlatformDb>().Database.ExecuteSqlAsync($"INSERT INTO platform_program VALUES ('b', {report})"));
         var job = (await admin.GetAsync("/api/jobs").Done()).GetProperty("items")[0];
         (job.Text("state"), job.Text("fault"), job.Text("machine")).ShouldBe(("failed", "磁盘已满", "second"));
+        (await admin.Read("/api/jobs?q=磁盘已满")).Each("items", "key").ShouldBe(["Platform-AuditBatches"]);
+        var both = await Pulse();
+        (both.Text("state"), both.GetProperty("runs").GetInt32(), both.GetProperty("failures").GetInt32()).ShouldBe(("running", 3, 1));
         (await Second()).Each("parts", "name").ShouldBe(["磁盘", "存证日志", "定时任务", "时钟", "密封密钥", "存证密钥", "数采仪接入", "版本"]);
         host.Clock.Set(own.At.AddMinutes(6));
         (await Second()).Each("parts", "figure").ShouldBe(["失去联系"]);
+        (await Pulse()).Text("state").ShouldBe("done", "what a silent program last reported does not count");
+
+        async Task<JsonElement> Pulse() => Where(await admin.Read("/api/jobs?q=运行状况"), "items", "key", "Platform-TellPulse");
 
         async Task<JsonElement> Second() => Where(await admin.GetAsync("/api/system-health").Done(), "programs", "machine", "second");
     }

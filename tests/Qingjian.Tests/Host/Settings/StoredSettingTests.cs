@@ -20,6 +20,41 @@ namespace Qingjian.Tests.Host.Settings;
 public abstract class StoredSettingTests(HostFixture host)
 {
     [Fact]
+    public async Task A_chosen_font_stays_chosen_until_its_last_file_is_removed()
+    {
+        const string body = "仿宋_GB2312";
+        using var admin = await host.As(Role.SystemAdministrator);
+        // Twenty files are the most. The first two are of one family.
+        var uploaded = new SettingChange((await admin.Read("/api/settings/fonts")).GetProperty("state").GetProperty("version").GetInt64(), "上传字体");
+        for (var at = 0; at < 20; at++)
+            foreach (var (key, value) in new[] { ("Id", $"font{at}"), ("Name", $"{at}.ttf"), ("Families", at < 2 ? "Jia,甲体" : "乙体") })
+                uploaded.Values[$"Fonts:Files:{at}:{key}"] = value;
+        (await host.InScope(all => all.GetRequiredService<SettingsStore>().Save(FontSettings.Group, uploaded, default))).ShouldBeNull();
+        (await Upload()).ShouldBe("font-too-many");
+        (await admin.Set("fonts", new { faces = new Dictionary<string, string> { [body] = "丙体" } }).Code()).ShouldBe("font-unknown");
+        (await admin.Set("fonts", new { faces = new Dictionary<string, string> { ["隶书"] = "甲体" } }).Code()).ShouldBe("font-unknown");
+
+        (await Choose(null)).ShouldBe((20, "甲体"));
+        (await Choose(["font0"])).ShouldBe((19, "甲体"));
+        (await Upload()).ShouldBe("font-kind");
+        (await Choose([.. Enumerable.Range(1, 19).Select(at => $"font{at}")])).ShouldBe((0, null));
+
+        async Task<(int Files, string? Chosen)> Choose(string[]? remove)
+        {
+            await admin.Set("fonts", new { faces = new Dictionary<string, string> { [body] = "甲体" }, remove }).Done();
+            var view = await admin.Read("/api/settings/fonts");
+            var face = view.GetProperty("faces").EnumerateArray().Single(each => each.Text("name") == body);
+            return (view.GetProperty("files").GetArrayLength(), face.GetProperty("chosen").GetString());
+        }
+
+        async Task<string?> Upload()
+        {
+            using var form = new MultipartFormDataContent { { new StringContent("不是字体"), "file", "字体.ttf" } };
+            return await admin.PostAsync("/api/settings/fonts/files", form).Code();
+        }
+    }
+
+    [Fact]
     public async Task What_is_saved_holds_at_once_and_after_a_restart()
     {
         using (var admin = await host.As(Role.SystemAdministrator, name: "钱管理"))

@@ -74,6 +74,7 @@ public abstract class SlipTests(HostFixture host)
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task After_its_clue_was_dismissed_the_order_gets_a_new_one_and_leaves_the_wrong_file()
     {
         using var it = await SlipScene.Set(host);
@@ -86,6 +87,7 @@ public abstract class SlipTests(HostFixture host)
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task A_typo_in_a_reply_leaves_the_page_of_the_citizen_and_no_informant_reaches_the_log()
     {
         using var it = await SlipScene.Set(host);
@@ -118,6 +120,7 @@ public abstract class SlipTests(HostFixture host)
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task A_withdrawn_order_takes_clue_and_task_along_stays_readable_and_can_be_entered_anew()
     {
         using var it = await SlipScene.Set(host);
@@ -233,6 +236,27 @@ public abstract class SlipTests(HostFixture host)
         (await it.Lead.Take(second, "approve").Code()).ShouldBe("correction-stale");
         await it.Lead.Take(second, "refuse", new { reason = "已经交办" }).Done();
         (await it.Thing($"/api/problems/{id}")).Text("matter").ShouldBe("危废间没有标识");
+    }
+
+    [Fact]
+    [Trait("run", "quick")]
+    public async Task Who_entered_a_record_mends_it_alone_and_another_head_may_correct_but_not_withdraw_it_alone()
+    {
+        using var it = await SlipScene.Set(host);
+        using var head = await host.As(Role.EnforcementLead, name: "副支队长");
+        var (own, corrected, withdrawn) = (await Problem(it, "料场未苫盖"), await Problem(it, "雨水口有油污"), await Problem(it, "台账缺页"));
+        (await it.Lead.Correct(own, ("matter", "料场未苫盖")).Code()).ShouldBe("correction-same");
+        (await it.Lead.Correct(own, ("state", "closed")).Code()).ShouldBe("correction-field");
+        (await it.Lead.Correct(own, ("matter", " ")).Code()).ShouldBe("correction-value");
+        (await it.Lead.Correct(own, ("matter", "煤场未苫盖")).Done()).Text("state").ShouldBe("done");
+        (await it.Thing($"/api/problems/{own}")).Text("matter").ShouldBe("煤场未苫盖");
+        (await it.Lead.Withdraw(own).Done()).Text("state").ShouldBe("done");
+
+        (await head.Withdraw(withdrawn).Done()).Text("state").ShouldBe("waiting");
+        (await head.Correct(corrected, ("matter", "雨水口有泡沫")).Done()).Text("state").ShouldBe("done");
+        // Now somebody else has acted on it.
+        (await it.Lead.Correct(corrected, ("matter", "雨水口有浮渣")).Done()).Text("state").ShouldBe("waiting");
+        (await it.Thing($"/api/problems/{corrected}")).Text("matter").ShouldBe("雨水口有泡沫");
     }
 
     [Fact]
