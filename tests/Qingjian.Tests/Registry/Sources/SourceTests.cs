@@ -188,6 +188,7 @@ public abstract class SourceTests(HostFixture host)
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task A_logger_is_in_the_snapshot_at_once_with_its_outlet_and_its_password_only_there()
     {
         using var engineer = await host.Engineer();
@@ -253,6 +254,7 @@ public abstract class SourceTests(HostFixture host)
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task An_act_reads_again_only_the_stations_of_its_share()
     {
         using var engineer = await host.Engineer();
@@ -303,6 +305,66 @@ public abstract class SourceTests(HostFixture host)
     }
 
     [Fact]
+    [Trait("run", "quick")]
+    public async Task An_outlet_has_one_logger_of_record_for_a_factor_on_a_day_and_lists_each_of_its_loggers_once()
+    {
+        using var engineer = await host.Engineer();
+        var id = await engineer.NewEnterprise("多表厂");
+        var outlet = (await engineer.PostAsJsonAsync($"/api/sources/{id}/outlets", RegistryHosts.Outlet("DA001")).Done()).Id();
+        var (first, second, spare, water) = (await Register("BOUND3"), await Register("BOUND1"), await Register("BOUND2"), await Register("BOUND4", "water"));
+        var versions = new Dictionary<string, int>();
+
+        // The first and the last day both belong to a binding. No codes mean all factors.
+        foreach (
+            var (logger, from, until, code, record, faulty) in new (string, string, string?, string?, bool, string?)[]
+            {
+                (first, "03-01", "03-31", "a21026", true, null),
+                (second, "02-01", "03-01", "a21026", true, "from"),
+                (second, "03-31", null, "a21026", true, "from"),
+                (second, "03-10", "03-10", null, true, "from"),
+                (second, "02-28", "02-27", "a21026", true, "until"),
+                (second, "02-28", "02-28", "a21026", true, null),
+                (second, "04-01", null, "a21026", true, null),
+                (second, "03-01", "03-31", "a21002", true, null),
+                (first, "12-01", "12-31", "a21026", true, "from"),
+                (first, "03-31", "04-30", "a21026", false, "from"),
+                (spare, "01-01", null, null, false, null),
+                (first, "05-01", null, "a34013", true, null),
+                (water, "01-01", "01-31", null, true, "outletId"),
+            }
+        )
+        {
+            var binding = new
+            {
+                outletId = outlet,
+                codes = code?.Split(' '),
+                record,
+                from = $"2026-{from}",
+                until = until is null ? null : $"2026-{until}",
+                version = versions.GetValueOrDefault(logger, 1),
+            };
+            var call = engineer.PostAsJsonAsync($"/api/monitors/{logger}/bindings", binding);
+            if (faulty is null)
+                versions[logger] = (await call.Done()).GetProperty("version").GetInt32();
+            else
+            {
+                var (_, problem) = await call.Refused();
+                problem.GetProperty("errors").EnumerateObject().Select(error => error.Name).ShouldBe([faulty], $"{binding}");
+            }
+        }
+
+        var stations = host.Services.GetRequiredService<IStations>();
+        stations.ListForOutlet(outlet).Select(station => station.Mn).ShouldBe(["BOUND1", "BOUND2", "BOUND3"]);
+        stations.ListForOutlet("unknown").ShouldBeEmpty();
+        stations.Find("bound4"u8).ShouldNotBeNull().MonitorId.ShouldBe(water);
+        stations.Find(new byte[65]).ShouldBeNull();
+
+        async Task<string> Register(string mn, string medium = "air") =>
+            (await engineer.PostAsJsonAsync($"/api/sources/{id}/monitors", new { monitor = RegistryHosts.Monitor(mn, medium: medium) }).Done()).Id();
+    }
+
+    [Fact]
+    [Trait("run", "quick")]
     public async Task A_second_logger_of_record_waits_until_the_first_binding_ends()
     {
         using var engineer = await host.Engineer();

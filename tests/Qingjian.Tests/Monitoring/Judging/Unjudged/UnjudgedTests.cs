@@ -87,6 +87,7 @@ public abstract class UnjudgedTests(HostFixture host)
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task Factors_that_a_person_entered_get_another_only_from_a_person_and_one_without_a_limit_can_be_waived()
     {
         var scene = await SupervisionScene.SewagePlant(host);
@@ -115,6 +116,7 @@ public abstract class UnjudgedTests(HostFixture host)
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task Hours_of_a_logger_without_an_outlet_are_judged_once_it_has_one()
     {
         var scene = await Imported($"{Standard} 一级A", bound: false);
