@@ -170,5 +170,10 @@ internal sealed class RegistryDb(DbContextOptions<RegistryDb> options, CallerCon
     // Declares a foreign key only so that rows are written in the right order; the tables define the constraints themselves.
     private static void AddForeignKey<TPart, TWhole>(ModelBuilder model, string key)
         where TPart : class
-        where TWhole : class => model.Entity<TPart>().HasOne<TWhole>().WithMany().HasForeignKey(key).OnDelete(DeleteBehavior.Restrict);
+        where TWhole : class
+    {
+        var part = model.Entity<TPart>();
+        var isRequired = !part.Property(key).Metadata.IsNullable;
+        part.HasOne<TWhole>().WithMany().HasForeignKey(key).IsRequired(isRequired).OnDelete(DeleteBehavior.Restrict);
+    }
 }

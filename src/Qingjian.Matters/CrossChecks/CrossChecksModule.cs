@@ -30,6 +30,7 @@ internal static class CrossChecksModule
                 model.Entity<CrossAlias>().Property(alias => alias.Id).ValueGeneratedNever();
                 model.Entity<CrossBatch>();
                 model.Entity<CrossOwnTable>().Property(table => table.Columns).AsJson();
+                model.Entity<CrossOwnTable>().Property(table => table.Version).IsConcurrencyToken();
                 model.Entity<CrossRun>();
                 model.Entity<CrossSetting>().Property(setting => setting.Tolerances).AsJson();
                 model.Entity<CrossSetting>().Property(setting => setting.Own).AsJson();

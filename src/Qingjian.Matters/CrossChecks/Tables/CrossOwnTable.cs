@@ -78,8 +78,6 @@ internal sealed partial class CrossOwnTable
     /// <summary>How many of the columns it was defined with.</summary>
     public int FirstColumns { get; set; }
     public int FreshDays { get; set; }
-
-    [System.ComponentModel.DataAnnotations.ConcurrencyCheck]
     public long Version { get; set; }
 
     public static IQueryable<CrossOwnTable> Query(MattersDb db) => db.Set<CrossOwnTable>().AsNoTracking().OrderBy(table => table.Id);

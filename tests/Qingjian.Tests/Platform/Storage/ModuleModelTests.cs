@@ -24,13 +24,10 @@ public sealed class ModuleModelTests
             .Select(each => (DbContext)scope.ServiceProvider.GetRequiredService(each.ContextType))
             .ToList();
         modules.Count.ShouldBeGreaterThan(9);
-        foreach (var db in modules)
-        {
-            // The model for the design tools is validated as it is built.
-            var validated = db.GetService<IDesignTimeModel>().Model;
-            Describe(db.Model).Except(Describe(validated)).ShouldBeEmpty();
-            Describe(validated).Except(Describe(db.Model)).ShouldBeEmpty();
-        }
+        // The model for the design tools is validated as it is built.
+        var differing = modules.SelectMany(db => Describe(db.GetService<IDesignTimeModel>().Model).Select(line => $"{db.GetType().Name} {line}")).ToHashSet();
+        differing.SymmetricExceptWith(modules.SelectMany(db => Describe(db.Model).Select(line => $"{db.GetType().Name} {line}")));
+        differing.ShouldBeEmpty();
         folder.Delete(recursive: true);
     }
 
@@ -60,6 +57,6 @@ public sealed class ModuleModelTests
             property.GetTypeMapping().Converter?.ProviderClrType,
             property.GetElementType()?.IsNullable,
             property.GetValueGeneratorFactory() is null,
-            property.FindAnnotation("Npgsql:ValueGenerationStrategy")?.Value
+            NpgsqlPropertyExtensions.GetValueGenerationStrategy(property)
         );
 }
