@@ -71,7 +71,7 @@ internal static class CompositionRoot
             .AddAmbient()
             .AddExchange()
             .AddForwarding()
-            .AddSignIn(builder.Configuration)
+            .AddSignIn()
             .AddBackups(builder.Configuration)
             .AddRecurring<CheckDatabase>(TimeSpan.FromDays(1))
             .AddServerSettings()

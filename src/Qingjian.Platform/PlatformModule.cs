@@ -106,7 +106,7 @@ public static class PlatformModule
         if (Background.IsEnabled)
             services.AddHostedService(all => all.GetRequiredService<Dispatcher>()).AddHostedService<DiskBallast>();
         services.AddSecrets();
-        services.AddSigning(configuration);
+        services.AddSigning();
         services.AddSettings().AddSettingsPage();
         services.AddEvidenceLog().AddScoped<IKeptEvidence, Core.Workflows.KeptSteps>();
         services.AddMessages();

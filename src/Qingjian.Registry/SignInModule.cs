@@ -1,6 +1,5 @@
 using Microsoft.AspNetCore.Identity;
 using Microsoft.AspNetCore.Identity.EntityFrameworkCore;
-using Microsoft.Extensions.Configuration;
 using Qingjian.Platform;
 using Qingjian.Platform.Messaging.Inbox;
 using Qingjian.Platform.Messaging.Messages;
@@ -24,7 +23,7 @@ namespace Qingjian.Registry;
 public static class SignInModule
 {
     /// <summary>Registers sign-in; its migrations are stored with Registry's.</summary>
-    public static IServiceCollection AddSignIn(this IServiceCollection services, IConfiguration configuration)
+    public static IServiceCollection AddSignIn(this IServiceCollection services)
     {
         services.AddOptions<AccessOptions>().BindChecked("SignIn").ValidateOnStart();
         services.AddModuleDb<SignInDb>("registry").AddSingleton<SetupCode>().AddScoped<ISuperiors, Superiors>();
@@ -49,7 +48,7 @@ public static class SignInModule
         services
             .AddOptions<PasswordHasherOptions>()
             .Configure<IOptions<AccessOptions>>((hasher, access) => hasher.IterationCount = access.Value.PasswordRounds);
-        IdentityService.Add(services, configuration);
+        IdentityService.Add(services);
         services.AddSingleton<Policies.Cache>().AddScoped<Policies>().AddSingleton<CallRates>().AddScoped<SecondFactors>();
         services.AddScoped<Tallies>().AddScoped<CredentialChecker>().AddScoped<FailedSignIns>().AddScoped<IInboxSource, GuessingInbox>();
         services.AddScoped<IInboxSource, GraceInbox>();

@@ -1,4 +1,3 @@
-using Microsoft.Extensions.Configuration;
 using Qingjian.Platform.Core.Access;
 using Qingjian.Platform.Core.Storage;
 using Qingjian.Platform.Documents.Signing.Keys;
@@ -10,11 +9,11 @@ internal static class SigningModule
 {
     public const Permission ManagePermission = Permission.ManageSeals;
 
-    public static IServiceCollection AddSigning(this IServiceCollection services, IConfiguration configuration)
+    public static IServiceCollection AddSigning(this IServiceCollection services)
     {
         services
             .AddOptions<SigningOptions>()
-            .Bind(configuration.GetSection("Signing"))
+            .BindChecked("Signing")
             .Validate(options => options.Timeout.TotalSeconds is >= 1 and <= 300, "Signing:Timeout 应在 00:00:01 到 00:05:00 之间。")
             .Validate(options => options.Devices.Values.All(each => Path.IsPathRooted(each.Module)), "Signing:Devices 中每个设备的 Module 应为驱动的完整路径。")
             .ValidateOnStart();

@@ -12,7 +12,7 @@ internal static class AssistantModule
     {
         services
             .AddOptions<AssistantOptions>()
-            .BindConfiguration("Assistant")
+            .BindChecked("Assistant")
             .Validate(settings => Networks.AreReadable(settings.Networks), "Assistant:Networks 应是用逗号隔开的 IP 地址或网段。")
             .Validate(
                 settings => settings.Address == "" || settings.Endpoint() is not null,

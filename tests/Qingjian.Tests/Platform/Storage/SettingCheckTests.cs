@@ -2,7 +2,9 @@ using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Qingjian.Host.Tls;
+using Qingjian.Monitoring.Ingestion.Gateway;
 using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Messaging.Messages;
 using Qingjian.Registry;
 using Shouldly;
 using Xunit;
@@ -18,6 +20,14 @@ public sealed class SettingCheckTests
         Fault<StorageOptions>("Storage", "ReserveMegabytes", "1").ShouldBe("Storage:ReserveMegabytes 不能小于 16");
         Fault<StorageOptions>("Storage", "Folder", " ").ShouldBe("Storage:Folder 不能为空");
         Fault<HttpsOptions>("Https", "Address", "here").ShouldBe("Https:Address“here”不是 IP 地址");
+    }
+
+    [Fact]
+    public void A_list_in_place_of_one_value_is_refused_and_so_is_the_reverse()
+    {
+        Fault<MapOptions>("Map", "Networks:0", "10.5.0.7").ShouldStartWith("Map:Networks 不能写成列表");
+        Fault<MessageOptions>("Messages", "AnswerSeconds:0", "5").ShouldStartWith("Messages:AnswerSeconds 不能写成列表");
+        Fault<GatewayOptions>("Gateway", "TrustedNetworks", "10.5.0.7").ShouldStartWith("Gateway:TrustedNetworks 应写成列表");
     }
 
     private static string Fault<T>(string section, string key, string value)

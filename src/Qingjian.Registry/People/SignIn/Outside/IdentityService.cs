@@ -1,7 +1,6 @@
 using System.Security.Claims;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.OpenIdConnect;
-using Microsoft.Extensions.Configuration;
 using Microsoft.IdentityModel.Protocols;
 using Microsoft.IdentityModel.Protocols.OpenIdConnect;
 using Qingjian.Platform.Core.Settings;
@@ -30,12 +29,12 @@ internal static class IdentityService
     /// <param name="Provider">The key under which the subjects of the service are bound.</param>
     internal sealed record OutsideIdentity(string Id, string Subject, string Name, string Provider);
 
-    public static void Add(IServiceCollection services, IConfiguration configuration)
+    public static void Add(IServiceCollection services)
     {
         services
             .AddOptions<IdentityServiceOptions>()
-            .Bind(configuration.GetSection("SignIn:Oidc"))
-            .Bind(configuration.GetSection("SignIn:Outside"))
+            .BindChecked("SignIn:Oidc")
+            .BindChecked("SignIn:Outside")
             .Validate(options => options.IsFit, "SignIn:Oidc:Authority 应是 https 开头的地址，同时须设置 SignIn:Oidc:ClientId；Seconds 在 1 到 60 之间")
             .Validate(options => Networks.AreReadable(options.Networks), "SignIn:Outside:Networks 应为地址或网段，用逗号隔开");
         services.AddSetting<IdentityServiceOptions>(IdentitySettings.Group);
