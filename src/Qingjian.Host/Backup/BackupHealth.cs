@@ -41,7 +41,7 @@ internal sealed class BackupHealth(BackupBook book, MainDatabase database, IOpti
             .WorsenIf(
                 !await IsOnOtherDisk(ct),
                 HealthLevel.Doubtful,
-                "备份和数据在同一块磁盘上，磁盘损坏时会一起丢失。请系统管理员在“系统设置”中将另一块磁盘或网络存储设为第二存放处。"
+                "备份和数据在同一块磁盘上，磁盘损坏时会一起丢失。请系统管理员在“系统设置”中将另一块磁盘或网络存储设为第二存放处；设置后，下次自动备份时生效。"
             )
             .WorsenIf(
                 now - since > BackupOverdue || now - since > 2 * pace + TimeSpan.FromMinutes(10),

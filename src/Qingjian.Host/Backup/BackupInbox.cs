@@ -21,7 +21,7 @@ internal sealed class BackupInbox(BackupBook book, BackupHealth health, CallerCo
         var (title, step, page) =
             part.State == HealthLevel.Faulty
                 ? ("备份出现故障，数据可能无法找回", "排除备份故障", "/backups")
-                : ("尚未指定另一块磁盘存放备份", "增加备份磁盘", "/settings?open=backup");
+                : ("备份尚未存入另一块磁盘", "增加备份磁盘", "/settings?open=backup");
         var path = caller.Current.May(Permission.ManageSettings) ? page : "/manual/backup";
         var line = new InboxItem(Kind, "backup", title, step, "系统自检", since, DueAt: null, part.State.InChinese(), path) { Matter = part.Advice };
         return new InboxSlice(max > 0 ? [line] : [], 1);

@@ -33,7 +33,6 @@ internal sealed class ServerOpening(SiteReadiness site, SettingsStore settingsSt
     private async Task<OpeningLack?> CheckBackups(BackupNote? lastGoodBackup, CancellationToken ct) =>
         await book.ListLatest(1, ct) is [var last] && last.Id != lastGoodBackup?.Id
             ? new("最近一次备份没有成功", "原因写在备份记录中，排除后请再备份一次。", "查看原因", "/backups", Permission.ManageSettings)
-        : !await backups.IsOnOtherDisk(ct)
-            ? SiteReadiness.CreateLack("尚未指定另一块磁盘存放备份", "磁盘损坏时，案卷和监测数据都无法找回。", "设置备份", "backup")
+        : !await backups.IsOnOtherDisk(ct) ? SiteReadiness.CreateLack("备份尚未存入另一块磁盘", "磁盘损坏时，案卷和监测数据都无法找回。", "设置备份", "backup")
         : null;
 }

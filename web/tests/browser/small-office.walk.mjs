@@ -48,7 +48,7 @@ async function watch() {
 async function backUp() {
   const page = await desk(staff.keeper)
   await visit(page, '/opening')
-  await page.getByRole('link', { name: '尚未指定另一块磁盘存放备份' }).click()
+  await page.getByRole('link', { name: '备份尚未存入另一块磁盘' }).click()
   await page.waitForURL(/\/settings/)
   await expectText(page, '备份')
   await picture(page, 'county/10-backup')

@@ -44,7 +44,7 @@ public sealed class BackupSettingTests(BackingUpOnSqlite host) : IClassFixture<B
         var (key, number) = await NewKey();
         await UnfitFoldersAreRefused();
         await admin.Set("backup", new { folder = Backups, secondFolder = Path.Combine(outside, "second") }).Done();
-        (await host.ServerStep()).Lacks[0].Title.ShouldBe("尚未指定另一块磁盘存放备份");
+        (await host.ServerStep()).Lacks[0].Title.ShouldBe("备份尚未存入另一块磁盘");
         OtherDisk.Mount(host, Backups);
         var first = await BackUpNow();
         (first.Text("state"), BackupLibrary.FingerprintAt(first.Text("folder"))![..8]).ShouldBe(("checked", number));
