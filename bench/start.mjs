@@ -13,7 +13,7 @@ import { freePort, inProject, whileRunning } from './start/program.mjs'
 
 const { values, positionals } = parseArgs({ options: { runs: { type: 'string', default: '3' } }, allowPositionals: true })
 const programs = positionals.length > 0 ? positionals : [inProject('src/Qingjian.Host/bin/Release/Qingjian.Host')]
-const idleAfterSeconds = 70
+const idleAfterSeconds = 65
 const gateway = await freePort()
 
 const answersAt = (address) => () => fetch(address).then(async (answer) => (await answer.arrayBuffer(), answer.ok))
@@ -23,6 +23,14 @@ const rounded = (row) => Object.fromEntries(Object.entries(row).map(([name, valu
 async function untilReady(run) {
   const [logger, ready] = await Promise.all([run.secondsUntil(() => loggerAnswered(gateway)), run.secondsUntil(answersAt(`${run.origin}/health/ready`))])
   return { 'a packet is answered, s': logger, 'ready, s': ready, 'processor until ready, s': run.processorSeconds() }
+}
+
+async function untilQuiet(run) {
+  let before
+  do {
+    before = run.processorSeconds()
+    await sleep(5000)
+  } while (run.processorSeconds() - before > 0.5)
 }
 
 async function comeAtOnce(run) {
@@ -40,8 +48,8 @@ async function comeAtOnce(run) {
 
 async function comeLater(program, run) {
   await untilReady(run)
-  await sleep((idleAfterSeconds - run.seconds()) * 1000)
-  const idle = { 'memory when idle, MB': run.megabytes(), 'processor until then, s': run.processorSeconds() }
+  await sleep(idleAfterSeconds * 1000)
+  const idle = { 'memory when idle, MB': run.megabytes(), 'of it mapped files': run.megabytes('RssFile'), 'processor until then, s': run.processorSeconds() }
   const waits = await openMainPages(await signIn(run.origin, 'zhidui'))
   const used = { 'slowest main page then, ms': Math.max(...Object.values(waits)), 'memory after the main pages, MB': run.megabytes() }
   const { routes, timed } = await askEveryRoute(program, run.origin)
@@ -67,7 +75,7 @@ for (const program of programs) {
   try {
     execFileSync('tar', ['-xzf', inProject('tests/released/4/sqlite.tar.gz'), '-C', folder])
     // The upgrade, and the jobs that are overdue since the data were saved.
-    await whileRunning(program, settings, (run) => untilReady(run).then(() => sleep(45_000)))
+    await whileRunning(program, settings, (run) => untilReady(run).then(() => untilQuiet(run)))
     const later = await whileRunning(program, settings, (run) => comeLater(program, run))
     const starts = []
     for (let n = 0; n < values.runs; n++) starts.push(await whileRunning(program, settings, comeAtOnce))

@@ -34,7 +34,7 @@ export async function whileRunning(program, settings, work) {
     return await work({
       origin,
       seconds,
-      megabytes: () => /VmRSS:\s+(\d+)/.exec(read('status'))[1] / 1024,
+      megabytes: (kind = 'VmRSS') => new RegExp(`${kind}:\\s+(\\d+)`).exec(read('status'))[1] / 1024,
       processorSeconds() {
         const [user, system] = read('stat').split(') ')[1].split(' ').slice(11).map(Number)
         return (user + system) / ticksPerSecond
