@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Monitoring.Contract;
+using Qingjian.Monitoring.Judging;
 using Qingjian.Monitoring.Judging.Unjudged;
 using Qingjian.Platform.Operations.Guide;
 using Qingjian.Registry.Sources;
@@ -71,6 +72,7 @@ public abstract class UnjudgedTests(HostFixture host)
         (await Apply(stranger, "2026-11-11", scene).Refused()).Status.ShouldBe(404);
 
         await Apply(engineer, "2026-11-11", scene, other).Done();
+        await host.Services.SeedDemoStandards(default);
         await scene.Run<JudgeWaiting>();
         (await HoursOver(engineer, scene)).ShouldBe(2 * 24);
         (await Rows(engineer, other)).ShouldBeEmpty();
@@ -168,6 +170,7 @@ public abstract class UnjudgedTests(HostFixture host)
             Lists.Faults(batch).ShouldBeEmpty();
             await engineer.TakeIn(batch);
         }
+        await host.Services.SeedDemoStandards(default);
         var id = (await engineer.Read($"/api/sources?q={code}")).Each("items", "id").Single();
         return new()
         {
