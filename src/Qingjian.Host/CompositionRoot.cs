@@ -52,7 +52,7 @@ internal static class CompositionRoot
 
         builder
             .Services.AddPlatform(builder.Configuration)
-            .AddRegistry(builder.Configuration)
+            .AddRegistry()
             .AddJudging()
             .AddSupervision()
             .AddChecks()
@@ -62,7 +62,7 @@ internal static class CompositionRoot
             .AddLedgers()
             .AddAlarmConditions()
             .AddSourceRules()
-            .AddGateway(builder.Configuration)
+            .AddGateway()
             .AddImporting()
             .AddMatters()
             .AddCases()

@@ -73,7 +73,7 @@ public static class PlatformModule
         services.AddSingleton<LiveConnections>().AddHostedService(all => all.GetRequiredService<LiveConnections>());
         services.AddSingleton(all => all.GetRequiredService<MainDatabase>().Restored);
         services.TryAddSingleton(all => new ScheduleHold(all.GetRequiredService<RestoredCopy>().Confirmed));
-        services.AddCluster(configuration);
+        services.AddCluster();
         services.AddSingleton(all => all.GetRequiredService<MainDatabase>().Writes).AddSingleton<KeptAnswers>().AddSingleton<AnswerSharing>();
         services.AddSingleton(_ => new ReadLimiter(Environment.ProcessorCount));
         services.AddHealthChecks().AddCheck<StoreCheck>("store", failureStatus: null, tags: [], timeout: TimeSpan.FromSeconds(5));

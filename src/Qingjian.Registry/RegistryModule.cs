@@ -1,4 +1,3 @@
-using Microsoft.Extensions.Configuration;
 using Qingjian.Platform;
 using Qingjian.Platform.Core.Datasets;
 using Qingjian.Platform.Core.Overview;
@@ -42,7 +41,7 @@ namespace Qingjian.Registry;
 public static class RegistryModule
 {
     /// <summary>Registers the module's services.</summary>
-    public static IServiceCollection AddRegistry(this IServiceCollection services, IConfiguration configuration)
+    public static IServiceCollection AddRegistry(this IServiceCollection services)
     {
         services.AddOptions<RegistryOptions>().BindChecked("Registry").ValidateOnStart();
         services.AddOptions<MapOptions>().BindChecked("Map");
@@ -134,7 +133,7 @@ public static class RegistryModule
             .AddScoped<ReadFiles>()
             .AddScoped<Platform.Messaging.Inbox.IInboxSource, WaitingFilesInbox>()
             .AddSingleton<TakeImports>();
-        services.AddOptions<ImportOptions>().Bind(configuration.GetSection("Imports"));
+        services.AddOptions<ImportOptions>().BindChecked("Imports").ValidateOnStart();
         services.AddSingleton<SeenFiles>().AddRecurring<WatchFolders>(WatchFolders.Every);
         services
             .AddScoped<UndoRule, UndoEnterprises>()

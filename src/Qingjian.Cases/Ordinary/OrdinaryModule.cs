@@ -83,7 +83,7 @@ internal static class OrdinaryModule
             .AddOptions<DiscussionOptions>()
             // The demo city shows a discussion with an ordinary fine.
             .Configure<IConfiguration>((rule, settings) => rule.From = settings.GetValue<bool>("Demo:Enabled") ? DiscussionFrom.Hearing : rule.From)
-            .BindConfiguration(DiscussionSettings.Section);
+            .BindChecked(DiscussionSettings.Section);
         services.AddKeyedScoped<IDataMigration, StoreDiscussionRule>(DataMigration.DiscussionRule);
         services.AddKeyedScoped<IDataMigration, SettleStoredTasks>(DataMigration.FiledTasks);
         services.AddKeyedScoped<IDataMigration, StoreNoticeDiscussion>(DataMigration.NoticeDiscussion);

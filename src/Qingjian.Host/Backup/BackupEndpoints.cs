@@ -85,11 +85,12 @@ internal static class BackupEndpoints
 
     public static IServiceCollection AddBackups(this IServiceCollection services, IConfiguration configuration) =>
         services
-            .Configure<BackupOptions>(configuration.GetSection("Backup"))
-            .PostConfigure<BackupOptions>(options =>
+            .AddOptions<BackupOptions>()
+            .BindChecked("Backup")
+            .PostConfigure(options =>
                 options.UseDefaults(configuration.GetSection("Storage").Get<StorageOptions>()!.Folder, configuration.GetValue<bool>("Demo:Enabled"))
             )
-            .AddSingleton<Disks>()
+            .Services.AddSingleton<Disks>()
             .AddSingleton<ReadOnlyCopy>()
             .AddSingleton<BackupRoom>()
             .AddSingleton<BackupQueue>()

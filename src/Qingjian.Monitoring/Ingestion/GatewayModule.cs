@@ -1,4 +1,3 @@
-using Microsoft.Extensions.Configuration;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Monitoring.Ingestion.Clustering;
 using Qingjian.Monitoring.Ingestion.Damage;
@@ -31,10 +30,10 @@ namespace Qingjian.Monitoring.Ingestion;
 public static class GatewayModule
 {
     /// <summary>Registers the gateway; it opens its port when the program starts.</summary>
-    public static IServiceCollection AddGateway(this IServiceCollection services, IConfiguration configuration)
+    public static IServiceCollection AddGateway(this IServiceCollection services)
     {
         services.AddOptions<GatewayOptions>().BindChecked("Gateway").ValidateOnStart();
-        services.AddOptions<ReadingOptions>().Bind(configuration.GetSection("Readings"));
+        services.AddOptions<ReadingOptions>().BindChecked("Readings").ValidateOnStart();
         services.AddOptions<BackfillOptions>().BindChecked("Backfill").ValidateOnStart();
         services.AddSingleton<StopsOfSources>().AddSingleton<PullBack>();
         services.AddSingleton<IRawStore>(all =>

@@ -1,6 +1,7 @@
 using Qingjian.Platform.Core.Access;
 using Qingjian.Platform.Core.Http;
 using Qingjian.Platform.Core.Settings;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.Platform.Operations.SettingsPage;
 
 namespace Qingjian.Platform.Core.Bulk;
@@ -24,7 +25,7 @@ internal static class BulkModule
 
     public static void AddMany(this IServiceCollection services)
     {
-        services.AddOptions<BulkOptions>().BindConfiguration(Section);
+        services.AddOptions<BulkOptions>().BindChecked(Section);
         services.AddSetting<BulkOptions>(Group).AddSingleton<InnerCalls>().AddSingleton<ActionRoutes>();
     }
 

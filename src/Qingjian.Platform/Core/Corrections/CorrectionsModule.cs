@@ -41,7 +41,7 @@ public static class CorrectionsModule
 
     internal static void AddCorrections(this IServiceCollection services)
     {
-        services.AddOptions<CorrectionOptions>().BindConfiguration(CorrectionSettings.Section);
+        services.AddOptions<CorrectionOptions>().BindChecked(CorrectionSettings.Section);
         services
             .AddSetting<CorrectionOptions>(CorrectionSettings.Group)
             .AddWorkflow<PlatformDb, Correction>(CorrectionStateMachine.Table)

@@ -2,6 +2,7 @@ using Qingjian.Platform.Core.Access;
 using Qingjian.Platform.Core.Audit;
 using Qingjian.Platform.Core.Http;
 using Qingjian.Platform.Core.Settings;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.Platform.Operations.Health;
 using Qingjian.Platform.Operations.Schedule;
 using Qingjian.Platform.Operations.SettingsPage;
@@ -18,7 +19,7 @@ internal static class MediaModule
     {
         services
             .AddOptions<MediaOptions>()
-            .BindConfiguration("Media")
+            .BindChecked("Media")
             .Validate(options => options.IsValid, "Media:Machine 和 Media:Listen 应为 IP 地址，Media:Port 和 Media:ControlPort 应为端口号。");
         services.AddSetting<MediaOptions>(MediaSettings.Group).AddSingleton<MediaConnection>().AddSingleton<MediaSessions>().AddSingleton<MediaProcess>();
         services.AddScoped<MediaHealth>().AddScoped<IHealthSource, MediaHealth>().AddRecurring<EraseCallRecordings>(TimeSpan.FromMinutes(1));

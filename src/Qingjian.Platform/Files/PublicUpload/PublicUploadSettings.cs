@@ -39,7 +39,7 @@ internal static class PublicUploadSettings
 
     public static void AddPublicUploads(this IServiceCollection services)
     {
-        services.AddOptions<PublicUploadOptions>().BindConfiguration(Section);
+        services.AddOptions<PublicUploadOptions>().BindChecked(Section);
         services.AddSetting<PublicUploadOptions>(Group).AddSingleton<PublicUploadBudget>().AddScoped(scope => new PublicUploads(scope));
     }
 

@@ -1,15 +1,14 @@
-using Microsoft.Extensions.Configuration;
 using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Operations.Cluster;
 
 internal static class ClusterModule
 {
-    public static IServiceCollection AddCluster(this IServiceCollection services, IConfiguration configuration)
+    public static IServiceCollection AddCluster(this IServiceCollection services)
     {
         services
             .AddOptions<ClusterOptions>()
-            .Bind(configuration.GetSection("Cluster"))
+            .BindChecked("Cluster")
             .Validate<IOptions<StorageOptions>>(
                 (cluster, storage) => cluster.Roles is null || storage.Value.Kind == StorageKind.Postgres,
                 "Cluster:Roles 只能和 PostgreSQL 一起使用。请加上 Storage:Kind=Postgres，或去掉 Cluster:Roles"

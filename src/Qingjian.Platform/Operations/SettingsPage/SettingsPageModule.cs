@@ -1,5 +1,6 @@
 using Qingjian.Platform.Core.Http;
 using Qingjian.Platform.Core.Settings;
+using Qingjian.Platform.Core.Storage;
 using Qingjian.Platform.Documents.Papers.Issuing;
 
 namespace Qingjian.Platform.Operations.SettingsPage;
@@ -12,7 +13,7 @@ public static class SettingsPageModule
 
     internal static IServiceCollection AddSettingsPage(this IServiceCollection services)
     {
-        services.AddOptions<FontOptions>().BindConfiguration("Fonts");
+        services.AddOptions<FontOptions>().BindChecked("Fonts");
         return services
             .AddSetting(SiteSettings.Address)
             .AddSetting(SiteSettings.NoChannel)
