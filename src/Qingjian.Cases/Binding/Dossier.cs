@@ -152,7 +152,8 @@ internal sealed class Dossier(
         var cited = db.Set<CaseEvidence>().Where(e => e.CaseId == caseFile.Id && (e.Origin == "paper" || e.Origin == "earlier")).Select(e => e.OriginId);
         var papers = await db.Set<Paper>().AsNoTracking().Where(p => cited.Contains(p.Id) || reportIds.Contains(p.Id)).OldestFirst().ToListAsync(ct);
         var proofs = papers.Select(paper => paper.Service?.ProofPaperId).OfType<string>().ToList();
-        papers.AddRange(await db.Set<Paper>().AsNoTracking().Where(p => proofs.Contains(p.CorrectsId ?? p.Id)).ToListAsync(ct));
+        var receipts = db.Set<Paper>().AsNoTracking().Where(p => proofs.Contains(p.Id) || (p.CorrectsId != null && proofs.Contains(p.CorrectsId)));
+        papers.AddRange((await receipts.ToListAsync(ct)).Where(p => proofs.Contains(p.CorrectsId ?? p.Id)).OldestFirst());
         return (await GroupPapers(caseFile, papers, ct)).Select(group =>
             group.ConvertAll(item =>
                 item with

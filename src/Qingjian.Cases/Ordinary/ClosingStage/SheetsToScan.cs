@@ -38,7 +38,7 @@ internal sealed class SheetsToScan(MattersDb db, CasePapers casePapers) : ILoose
 
     private async Task<SheetToScan?> FindReceipt(string code, string digest, CancellationToken ct)
     {
-        var papers = db.Set<Paper>().AsNoTracking().Where(paper => paper.ForParty && paper.ContentSha256.StartsWith(digest));
+        var papers = db.Set<Paper>().AsNoTracking().WithCheckCode(digest).Where(paper => paper.ForParty);
         if (await papers.OrderBy(paper => paper.Id).FirstOrDefaultAsync(ct) is not { } served)
             return null;
         return new(code, "送达回证", Number: null, served.PrintedOn, $"《{served.Title}》{served.Number}", await casePapers.FindProofStep(served, ct));

@@ -63,10 +63,12 @@ internal static class ReadWeek
             .Select(task => new TaskBrief(task.Id, task.Target, task.State, task.Priority.RaiseIfAlert(task.Alert), task.VisitOn, task.StepDue, task.Crew))
             .ToListAsync(ct);
         var (start, end) = (BeijingTime.StartOf(monday), BeijingTime.StartOf(sunday.AddDays(1)));
+        // Named by their ids, because SQLite would otherwise begin the join with the tasks of all years.
+        var recordsOfWeek = db.Inspections.Where(record => record.StartedAt < end && (record.StartedAt >= start || record.EndedAt > start));
         var recordedVisits = await (
             from task in VisitBudget.WhereDispatched(tasks)
             join record in db.Inspections on task.InspectionId equals record.Id
-            where task.ImportedOn == null && record.StartedAt < end && (record.StartedAt >= start || record.EndedAt > start)
+            where task.ImportedOn == null && recordsOfWeek.Select(each => each.Id).Contains(task.InspectionId)
             orderby record.StartedAt, task.Id
             select new
             {

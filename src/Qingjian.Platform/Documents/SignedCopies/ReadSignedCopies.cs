@@ -55,7 +55,7 @@ internal static class ReadSignedCopies
         var visible = db.Set<Paper>().AsNoTracking().OrderBy(paper => paper.Id);
         var papers = await visible.Where(paper => paperIds.Contains(paper.Id) || paperNumbers.Contains(paper.Number!)).Take(MaxPapers).ToListAsync(ct);
         foreach (var code in Split(codes).Where(code => code.Length == PublicSite.DigitsShown))
-            papers.AddRange(await visible.Where(paper => paper.ContentSha256.StartsWith(code)).Take(MaxPapers).ToListAsync(ct));
+            papers.AddRange(await visible.WithCheckCode(code).Take(MaxPapers).ToListAsync(ct));
         var foundIds = papers.ConvertAll(paper => paper.Id);
         var copies = await db.Set<SignedCopy>().AsNoTracking().Where(copy => foundIds.Contains(copy.PaperId)).ToListAsync(ct);
         var found = new List<OfPaper>();

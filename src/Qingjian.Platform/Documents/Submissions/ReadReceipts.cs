@@ -78,7 +78,7 @@ internal sealed class IssuedReceipts(PlatformDb db) : ICheckCodeSource
 {
     public async Task<Issued?> Find(string digest, string? number, CancellationToken ct)
     {
-        var found = db.Set<Receipt>().IgnoreQueryFilters().AsNoTracking().Where(r => r.ContentSha256.StartsWith(digest) && r.Number == number);
+        var found = db.Set<Receipt>().IgnoreQueryFilters().AsNoTracking().WithCheckCode(digest).Where(r => r.Number == number);
         return await found.FirstOrDefaultAsync(ct) is { } receipt
             ? new(
                 receipt.Id,

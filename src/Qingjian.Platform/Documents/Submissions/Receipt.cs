@@ -1,10 +1,11 @@
 using Qingjian.Platform.Core.Storage;
+using Qingjian.Platform.Documents.Papers.Issuing;
 
 namespace Qingjian.Platform.Documents.Submissions;
 
 /// <summary>回执: proof that an enterprise stated something, when, and with which content. It is written in the commit of the statement itself and never changed.
 /// Its text is entered in the evidence log, so anybody who holds it can have it checked.</summary>
-internal sealed class Receipt : IDivisionScoped, IOfEnterprise
+internal sealed class Receipt : IDivisionScoped, IOfEnterprise, IHasCheckCode
 {
     public required string Id { get; init; }
     public required string Division { get; init; }

@@ -7,7 +7,7 @@ internal sealed class IssuedPapers(PlatformDb db) : ICheckCodeSource
 {
     public async Task<Issued?> Find(string digest, string? number, CancellationToken ct)
     {
-        var found = db.Set<Paper>().IgnoreQueryFilters().AsNoTracking().Where(p => p.ContentSha256.StartsWith(digest) && p.Number == number);
+        var found = db.Set<Paper>().IgnoreQueryFilters().AsNoTracking().WithCheckCode(digest).Where(p => p.Number == number);
         return await found.FirstOrDefaultAsync(ct) is { } paper ? await ToIssued(db, paper, ct) : null;
     }
 

@@ -6,7 +6,7 @@ namespace Qingjian.Platform.Documents.Papers.Issuing;
 
 /// <summary>A paper as issued: content frozen, number fixed, digest in the evidence log. Never changed; a correction is a new paper.</summary>
 [SearchIndex(nameof(Number), nameof(Title))]
-public sealed class Paper : IShared, ISearched, IVersioned, ISequenced, IRevealsTask
+public sealed class Paper : IShared, ISearched, IVersioned, ISequenced, IRevealsTask, IHasCheckCode
 {
     string? IRevealsTask.RevealedTaskId() => OwnerType == "task" ? OwnerId : null;
 
