@@ -62,9 +62,9 @@ public abstract class SearchTests(HostFixture host)
         (await Find(lead, "sl2026121500123x9")).Each("hits", "id").ShouldBe([other.Id()]);
         (await Find(lead, "装卸 12345")).Each("hits", "id").ShouldContain(order.Id());
         (await Find(lead, "装卸 烧烤")).Each("hits", "id").ShouldBeEmpty();
-        var cut = await lead.Read("/api/search/matters?q=幸福小区&most=1");
+        var cut = await lead.Read("/api/search/matters?q=SL20261215001&most=1");
         cut.GetProperty("hits").GetArrayLength().ShouldBe(1);
-        cut.GetProperty("total").GetInt32().ShouldBe((await lead.Read("/api/search/matters?q=幸福小区&most=100")).GetProperty("hits").GetArrayLength());
+        cut.GetProperty("total").GetInt32().ShouldBe((await lead.Read("/api/search/matters?q=SL20261215001&most=100")).GetProperty("hits").GetArrayLength());
 
         foreach (var secret in new[] { "张三丰", "13812345678", "１３８１２３４５６７８", "5678", "%%", "__" })
             (await Find(lead, secret)).Each("hits", "id").ShouldBeEmpty(secret);

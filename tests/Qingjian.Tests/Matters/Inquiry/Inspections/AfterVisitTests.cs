@@ -62,6 +62,7 @@ public abstract class AfterVisitTests(HostFixture host)
     public async Task The_question_that_an_earlier_phone_names_stays_in_the_record_and_reaches_neither_clue_nor_case()
     {
         const string written = "检查“窑头、窑尾除尘设施是否正常运行”一项时发现问题。喷淋泵停运。";
+        host.Clock.SetBeijing(2026, 11, 18, 10);
         var scene = await MattersScene.Set(host);
         using var lead = await scene.Lead();
         using var wang = await scene.Officer(scene.Wang, "王执法");
