@@ -1,9 +1,9 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
 using System.Diagnostics;
-using System.Text.RegularExpressions;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Diagnostics;
+using Qingjian.Tests.Fixtures;
 
 namespace Qingjian.Bench.Whole;
 
@@ -63,20 +63,7 @@ internal sealed class Queries : IObserver<DiagnosticListener>, IObserver<KeyValu
 
     private void Write(DbCommand command, TimeSpan taken, int rows)
     {
-        if (!written.TryAdd(Asking + command.CommandText, true))
-            return;
-        // In one pass, because a large commit has ten thousand values.
-        var values = command.Parameters.Cast<DbParameter>().ToLookup(each => $"@{each.ParameterName.TrimStart('@')}", each => Literal(each.Value));
-        var sql = Regex.Replace(command.CommandText, @"@\w+", name => values[name.Value].FirstOrDefault(name.Value));
-        slow.WriteLine($"-- {Asking}: {taken.TotalMilliseconds:0} ms, {rows} rows\n{sql};\n");
+        if (written.TryAdd(Asking + command.CommandText, true))
+            slow.WriteLine($"-- {Asking}: {taken.TotalMilliseconds:0} ms, {rows} rows\n{ReadableSql.Of(command)};\n");
     }
-
-    private static string Literal(object? value) =>
-        value switch
-        {
-            null or DBNull => "NULL",
-            string text => $"'{text}'",
-            System.Collections.IEnumerable many => $"'{{{string.Join(',', many.Cast<object>())}}}'",
-            _ => $"{value}",
-        };
 }

@@ -104,6 +104,8 @@ public abstract class HostFixture(StorageKind kind) : IAsyncLifetime
             builder.Services.AddSingleton<EndpointDataSource>(_ => CompiledEndpoints.Share(app));
             builder.Services.AddSingleton(CompiledEndpoints.Description);
             builder.Services.AddSingleton(CompiledEndpoints.Json);
+            if (LargeStoreTimes.All.TryGetValue(kind, out var large))
+                builder.Services.AddSingleton<IStartupFilter>(large);
             builder.Services.AddSingleton<IStartupFilter>(ActObserver.Start()).AddSingleton<IStartupFilter, RouteTimes>();
             builder.Services.AddProblemDetails(options => options.CustomizeProblemDetails += RefusalObserver.Record);
             InterpretedQueries.AddTo(builder.Services);

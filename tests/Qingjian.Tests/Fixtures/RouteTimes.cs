@@ -11,9 +11,17 @@ namespace Qingjian.Tests.Fixtures;
 /// variable it does nothing.</summary>
 internal sealed class RouteTimes(IConfiguration settings) : IStartupFilter
 {
-    private static readonly TextWriter? Lines = Environment.GetEnvironmentVariable("QINGJIAN_ROUTE_TIMES") is { Length: > 0 } file
-        ? TextWriter.Synchronized(new StreamWriter(file, append: true) { AutoFlush = true })
-        : null;
+    public static readonly string? File = Environment.GetEnvironmentVariable("QINGJIAN_ROUTE_TIMES");
+
+    private static readonly TextWriter? Lines = string.IsNullOrEmpty(File)
+        ? null
+        : TextWriter.Synchronized(new StreamWriter(File, append: true) { AutoFlush = true });
+
+    /// <summary>Method and pattern of a request that has succeeded; otherwise null.</summary>
+    public static string? NameOf(HttpContext http) =>
+        http.Response.StatusCode < 400 && http.GetEndpoint() is RouteEndpoint endpoint ? $"{http.Request.Method}\t{endpoint.RoutePattern.RawText}" : null;
+
+    public static void Write(string store, string route, TimeSpan taken) => Lines?.WriteLine($"{store}\t{route}\t{(long)taken.TotalMicroseconds}");
 
     public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) => Lines is null ? next : app => next(app.Use(Time));
 
@@ -21,8 +29,7 @@ internal sealed class RouteTimes(IConfiguration settings) : IStartupFilter
     {
         var began = Stopwatch.GetTimestamp();
         await rest(http);
-        var (taken, store) = (Stopwatch.GetElapsedTime(began), settings["Storage:Kind"] == "Postgres" ? "PostgreSQL" : "SQLite");
-        if (http.Response.StatusCode < 400 && http.GetEndpoint() is RouteEndpoint endpoint)
-            await Lines!.WriteLineAsync($"{store}\t{http.Request.Method}\t{endpoint.RoutePattern.RawText}\t{(long)taken.TotalMicroseconds}");
+        if (NameOf(http) is { } route)
+            Write(settings["Storage:Kind"] == "Postgres" ? "PostgreSQL" : "SQLite", route, Stopwatch.GetElapsedTime(began));
     }
 }
