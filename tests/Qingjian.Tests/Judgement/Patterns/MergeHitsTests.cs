@@ -48,6 +48,8 @@ public sealed class MergeHitsTests
         FindPatterns.MergeAcrossFactors([worst]).ShouldBe([worst]);
         FindPatterns.MergeAcrossFactors([early, worst]).ShouldBe([worst with { From = early.From, Say = "1个因子的2段缺数事后补传，其中自5时" }]);
         FindPatterns.MergeAcrossFactors([worst, Hit(5, 9, 0.2m, "D02", "b")]).Select(hit => (hit.Factor, hit.To)).ShouldBe([("", Given.First.AddHours(9))]);
+        // A gap that two factors share is one gap.
+        FindPatterns.MergeAcrossFactors([early, worst, Hit(5, 7, 0.2m, "D02", "b")]).Single().Say.ShouldBe("2个因子的2段缺数事后补传，其中自5时");
     }
 
     // x is a wanted hour, a dot is another, and a blank is an hour that the series lacks.
