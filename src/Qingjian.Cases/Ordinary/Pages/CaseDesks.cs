@@ -31,6 +31,9 @@ internal sealed class CaseDesks(MattersDb db, IOfficials officials, HeadsMeeting
     /// does.</param>
     internal sealed record Staff(IReadOnlyDictionary<string, IReadOnlyList<string>> Names, IReadOnlyList<Head> Voters, IReadOnlyList<Chair> Chairs)
     {
+        /// <summary>Whether the legal review falls to the chair of the hearing, because nobody else can do it.</summary>
+        internal bool ChairReviews { get; init; }
+
         /// <summary>One or two people's names, or else the name of the role.</summary>
         public string DescribeHolders(string desk) => Names[desk] is { Count: 1 or 2 } few ? string.Join('或', few) : desk;
     }
@@ -40,7 +43,7 @@ internal sealed class CaseDesks(MattersDb db, IOfficials officials, HeadsMeeting
         var posts = (await officials.ListPosts(ct)).Where(post => caseFile.Division.StartsWith(post.Division, StringComparison.Ordinal)).ToList();
         var voters = await meeting.ListEligible(caseFile, posts, db.Today, ct);
         return new(
-            Desks.ToDictionary(each => each.Desk, each => ListHolderNames(each.Duty, each.Role)),
+            Desks.ToDictionary(each => each.Desk, IReadOnlyList<string> (each) => ListHolders(each.Duty, each.Role).ConvertAll(post => post.Name)),
             [.. voters.Select(each => new Head(each.PersonId, each.Name, each.JobTitle, each.Organisation.Id == caseFile.Agency.Id))],
             [
                 .. ListEligiblePosts(Permission.LegalReview, CaseRoleKind.HearingChair)
@@ -49,12 +52,15 @@ internal sealed class CaseDesks(MattersDb db, IOfficials officials, HeadsMeeting
                     .DistinctBy(post => post.PersonId)
                     .Select(post => new Chair(post.PersonId, post.Name)),
             ]
-        );
+        )
+        {
+            ChairReviews = ListHolders(Permission.LegalReview, CaseRoleKind.LegalReviewer).Exists(post => post.PersonId == caseFile.Hearing?.ChairId),
+        };
 
         List<Caller> ListEligiblePosts(Permission permission, CaseRoleKind role) =>
             posts.FindAll(post => post.May(permission) && CaseSeparation.Check(caseFile.Roles, post.PersonId, role) is null);
 
-        IReadOnlyList<string> ListHolderNames(Permission permission, CaseRoleKind role)
+        List<Caller> ListHolders(Permission permission, CaseRoleKind role)
         {
             var eligible = ListEligiblePosts(permission, role);
             var nearest = eligible.Max(post => (int?)post.Division.Length);
@@ -63,7 +69,7 @@ internal sealed class CaseDesks(MattersDb db, IOfficials officials, HeadsMeeting
             // nobody else.
             if (role == CaseRoleKind.LegalReviewer && nearestPosts.Count > 1)
                 nearestPosts.RemoveAll(post => post.PersonId == caseFile.Hearing?.ChairId);
-            return nearestPosts.ConvertAll(post => post.Name);
+            return nearestPosts;
         }
     }
 }

@@ -113,7 +113,7 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
 
     /// <summary>This goal as shown to the chair of the hearing, who leaves the legal review to others unless he is the only legal reviewer.</summary>
     public CaseGoal ForHearingChair(HearingRecord? hearing, CaseDesks.Staff staff, string readerId) =>
-        hearing?.ChairId != readerId || staff.Names[Legal].Contains(hearing.ChairName)
+        hearing?.ChairId != readerId || staff.ChairReviews
             ? this
             : this with
             {

@@ -162,6 +162,7 @@ public sealed partial class WholeCaseTests
 
         story.Day(11, 3, 12);
         using var chairs = await host.As(Role.LegalReviewer, "611000", name: "方正", personId: chair);
+        using var namesake = await host.As(Role.LegalReviewer, "611000", name: "方正");
         await story.RefusedUnder("第六十四条第二项", chairs, "hearing/record", Minutes, "hearing-not-served");
         await story.Serve(story.Officer, await story.Paper("DOC20"), new(2026, 10, 13));
         await story.Act(chairs, "hearing/record", Minutes);
