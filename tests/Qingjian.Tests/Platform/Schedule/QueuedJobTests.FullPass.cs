@@ -129,7 +129,8 @@ public abstract partial class QueuedJobTests
             await jobs.Run(job.Type, null, default);
         jobs.Runs.Select(run => run.Fault).OfType<string>().ShouldBeEmpty();
         // A queue that no job reads would grow for ever.
-        (await store.Rows("SELECT queue FROM platform_job_item EXCEPT SELECT queue FROM platform_job_pass", row => row.GetString(0), default)).ShouldBeEmpty();
+        const string unread = "SELECT queue FROM platform_job_item WHERE queue NOT LIKE 'test-%' EXCEPT SELECT queue FROM platform_job_pass";
+        (await store.Rows(unread, row => row.GetString(0), default)).ShouldBeEmpty();
         return await store.Rows(Results, row => row.GetString(0), default);
     }
 }

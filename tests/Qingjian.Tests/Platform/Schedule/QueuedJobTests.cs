@@ -94,7 +94,7 @@ public abstract partial class QueuedJobTests(HostFixture host)
 
     private sealed class Notes
     {
-        public string Queue { get; } = NewId.Make();
+        public string Queue { get; } = $"test-{NewId.Make()}";
         public List<string> All { get; } = [];
         public List<string> Done { get; } = [];
         public Func<List<string>, Task>? During { get; set; }

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
@@ -6,6 +7,7 @@ using Qingjian.Monitoring.Ingestion.Gateway;
 using Qingjian.Platform.Core.Storage;
 using Qingjian.Platform.Messaging.Messages;
 using Qingjian.Registry;
+using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;
 
@@ -29,6 +31,14 @@ public sealed class SettingCheckTests
         Fault<MessageOptions>("Messages", "AnswerSeconds:0", "5").ShouldStartWith("Messages:AnswerSeconds 不能写成列表");
         Fault<GatewayOptions>("Gateway", "TrustedNetworks", "10.5.0.7").ShouldStartWith("Gateway:TrustedNetworks 应写成列表");
     }
+
+    [Fact]
+    public void No_module_binds_its_settings_past_the_check() =>
+        Directory
+            .EnumerateFiles(Path.Combine(HostFixture.Repository, "src"), "*.cs", SearchOption.AllDirectories)
+            .Where(file => Regex.IsMatch(File.ReadAllText(file), @"\.BindConfiguration\(|\.(Bind|Configure<\w+>)\(\w+\.GetSection\("))
+            .Select(Path.GetFileName)
+            .ShouldBe(["SettingChecks.cs"]);
 
     private static string Fault<T>(string section, string key, string value)
         where T : class

@@ -1,12 +1,7 @@
-using System.Net;
 using System.Text;
 using System.Text.Json;
-using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Platform.Core.Access;
-using Qingjian.Registry;
 using Qingjian.Registry.Contract;
-using Qingjian.Registry.Places;
 using Qingjian.Registry.Sources;
 using Qingjian.Registry.Stations;
 using Qingjian.Tests.Fixtures;

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Text;
 using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
@@ -8,7 +7,6 @@ using Qingjian.Registry;
 using Qingjian.Registry.Contract;
 using Qingjian.Registry.Places;
 using Qingjian.Registry.Sources;
-using Qingjian.Registry.Stations;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;

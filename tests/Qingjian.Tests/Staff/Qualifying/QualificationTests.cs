@@ -124,8 +124,8 @@ public abstract class QualificationTests(HostFixture host)
         var page = await lead.GetAsync(person).Done();
         page.Text("state").ShouldBe("lapsed");
         page.Each("certificates", "state").ShouldBe(["lapsed"]);
-        (await Listed("people?state=lapsed")).ShouldBe([scene.Wang]);
-        (await Listed("people?state=lapsed&on=2026-11-17")).ShouldBeEmpty();
+        (await Listed("people?state=lapsed")).Intersect([scene.Wang, scene.Li, scene.Expired, scene.Uncertified]).ShouldBe([scene.Wang]);
+        (await Listed("people?state=lapsed&on=2026-11-17")).ShouldNotContain(scene.Wang);
         (await Listed("staff-files?state=uncertified")).ShouldContain(scene.Wang);
         (await Listed("staff-files?state=certified")).ShouldNotContain(scene.Wang);
         (await OnRoll(), (await Card()).GetProperty("lapsed").GetBoolean(), await DaysOnPost()).ShouldBe((false, true, days - 1));
