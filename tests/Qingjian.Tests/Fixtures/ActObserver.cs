@@ -99,6 +99,9 @@ internal sealed class ActObserver : IStartupFilter, IObserver<DiagnosticListener
                 count.Sender?.SendCopy();
             return;
         }
+        // An observer also gets the events that others have asked for.
+        if (value.Key != CoreEventId.SaveChangesStarting.Name)
+            return;
         foreach (var record in db.ChangeTracker.Entries<AuditRow>().Where(e => e.State == EntityState.Added))
             count.Records.Add($"{record.Entity.ObjectType} {record.Entity.ObjectId}");
         foreach (var paper in db.ChangeTracker.Entries<Paper>().Where(e => e.State == EntityState.Added))

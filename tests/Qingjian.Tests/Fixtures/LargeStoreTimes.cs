@@ -109,9 +109,9 @@ internal sealed class LargeStoreTimes : IStartupFilter, IObserver<DiagnosticList
 
     public void OnNext(KeyValuePair<string, object?> value)
     {
-        if (value.Value is not CommandEventData { Command: var command } || command.Connection?.GetType() != large.GetType())
+        if (value.Key != RelationalEventId.CommandExecuting.Name || value.Value is not CommandEventData { Command: var command })
             return;
-        if (!command.CommandText.Contains("INSERT ", StringComparison.Ordinal))
+        if (command.Connection?.GetType() == large.GetType() && !command.CommandText.Contains("INSERT ", StringComparison.Ordinal))
             ofRequest.Value?.Enqueue(new(command.CommandText, [.. command.Parameters.Cast<DbParameter>().Select(Copy)]));
 
         static DbParameter Copy(DbParameter given) =>

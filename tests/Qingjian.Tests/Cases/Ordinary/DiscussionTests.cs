@@ -42,10 +42,11 @@ public abstract class DiscussionTests(HostFixture host)
     {
         var goal = new CaseGoal("decide", "作出处罚决定", CaseDesks.Heads, [new("法制审核", "passLegalReview", CaseDesks.Legal)]);
         var hearing = new HearingRecord(default, "听证室", "chair", "方正", "李记", "");
-        (ForOthers("chair", "方正"), ForOthers("chair", "罗法"), ForOthers("other", "罗法")).ShouldBe((false, true, false));
+        var namesake = new CaseDesks.Staff(new Dictionary<string, IReadOnlyList<string>> { [CaseDesks.Legal] = ["方正"] }, [], []);
+        var alone = namesake with { ChairReviews = true };
+        (ForOthers("chair", alone), ForOthers("chair", namesake), ForOthers("other", namesake)).ShouldBe((false, true, false));
 
-        bool ForOthers(string reader, string desk) =>
-            goal.ForHearingChair(hearing, new(new Dictionary<string, IReadOnlyList<string>> { [CaseDesks.Legal] = [desk] }, [], []), reader).Lacks[0].ForOthers;
+        bool ForOthers(string reader, CaseDesks.Staff staff) => goal.ForHearingChair(hearing, staff, reader).Lacks[0].ForOthers;
     }
 
     [Fact]
