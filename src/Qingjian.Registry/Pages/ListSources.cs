@@ -46,7 +46,7 @@ internal static class ListSources
         ["name"] = new("企业名称", 33),
         ["kindName"] = new("种类", 16),
         ["creditCode"] = new("统一社会信用代码", r => r.CreditCode ?? (r.CreditCodeUnknown ? "" : "无代码"), 26) { EmptyText = "未登记" },
-        ["permitNo"] = new("排污许可证编号", r => r.PermitNo ?? "未登记", 30),
+        ["permitNo"] = new("排污许可证编号", 30) { EmptyText = "未登记" },
         ["divisionName"] = new("区划", 18),
         ["industryName"] = new("行业", r => $"{r.Industry} {r.IndustryName}", 22),
         ["address"] = new("地址", 34) { EmptyText = "未登记" },

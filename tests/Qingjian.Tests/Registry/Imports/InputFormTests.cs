@@ -193,6 +193,7 @@ public sealed class InputFormTests(SqliteHost host) : IClassFixture<SqliteHost>,
     }
 
     [Fact]
+    [Trait("run", "quick")]
     public async Task An_exported_list_comes_back_as_changes_that_are_shown_first()
     {
         using var engineer = await host.Engineer();
