@@ -17,7 +17,14 @@ namespace Qingjian.Cases.Mobile;
 internal sealed record PaperOwner(string Type, string Id, string Matter, string Party, PartyForm? Form, string? Representative, string Address, bool Mine);
 
 /// <summary>The issued papers that wait for their service.</summary>
-internal sealed class PapersToServe(MattersDb db, SubProcedureStore procedures, ISpotPenaltyCases standIns, Workflow<Case> cases, Workflow<SpotPenalty> spots)
+internal sealed class PapersToServe(
+    MattersDb db,
+    SubProcedureStore procedures,
+    ISpotPenaltyCases standIns,
+    Workflow<Case> cases,
+    Workflow<SpotPenalty> spots,
+    VisitApproval approval
+)
 {
     private const int MaxPapers = 300,
         MaxVisits = 30;
@@ -101,9 +108,11 @@ internal sealed class PapersToServe(MattersDb db, SubProcedureStore procedures, 
         ];
     }
 
-    // Whether the case page would offer to serve the paper. A superseded notice must not reach the party.
+    // Whether its page would offer to serve the paper. A superseded notice must not reach the party, nor that of a visit that may not begin.
     private async Task<bool> CanBeServed(Paper paper, PaperOwner owner, CancellationToken ct)
     {
+        if (owner.Type == "task")
+            return VisitApproval.Rules.FindFirstRefusal(await approval.DescribeUnsigned((await db.Tasks.FindAsync([owner.Id], ct))!, ct)) is null;
         var next = owner.Type switch
         {
             "case" => await cases.NextActions((await db.Set<Case>().FindAsync([owner.Id], ct))!, paper, ct),

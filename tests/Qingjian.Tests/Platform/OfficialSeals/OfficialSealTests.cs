@@ -340,8 +340,10 @@ public abstract partial class OfficialSealTests(HostFixture host)
             .First(each => each.Text("capacity") == "机关负责人");
         (await wang.Take($"/api/tasks/{task}", "arrive", new { }).Code()).ShouldBe("visit-unapproved");
         (await HindranceOfPhone(task)).ShouldBe("visit-unapproved");
+        (await wang.GetStringAsync("/api/field/papers")).ShouldNotContain(task);
         await story.Leader.Take($"/api/countersignatures/{head.Id()}", "sign").Done();
         (await HindranceOfPhone(task)).ShouldBeNull();
+        (await wang.GetStringAsync("/api/field/papers")).ShouldContain(task);
         (await story.Leader.GetStringAsync($"/api/papers/{head.Text("paperId")}/signatures")).ShouldContain("同意实施检查");
         var record = await scene.Arrived(wang, task);
         await host.InScope(async all =>
