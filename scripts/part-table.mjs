@@ -40,7 +40,7 @@ const noCampaign = notNamed(campaigns.flatMap(([, , words]) => words))
 
 /** The folders of tests/Qingjian.Tests: name, folders, minutes, minutes of the copies on PostgreSQL, further files that touch them. */
 const folders = [
-  ['cases', ['Cases'], 4.5, 4, /^law\//],
+  ['cases', ['Cases'], 12, 12, /^law\//],
   ['matters', ['Matters'], 3, 4],
   ['monitoring', ['Monitoring'], 3, 4, /^law\/|^src\/Qingjian\.(Judgement|Hj212)\//],
   ['registry', ['Registry'], 2.5, 3],

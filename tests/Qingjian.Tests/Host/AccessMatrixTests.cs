@@ -18,7 +18,7 @@ namespace Qingjian.Tests.Host;
 /// <summary>Every endpoint of the running program against every role, and other areas' objects against every list. Read from the program, so a new
 /// endpoint is in the matrix by itself.</summary>
 [Trait("run", "sweep")]
-public sealed class AccessMatrixTests(SqliteHost host) : IClassFixture<SqliteHost>
+public sealed class AccessMatrixTests(SqliteHost host) : IClassFixture<SqliteHost>, IAsyncLifetime
 {
     private sealed record Call(string Method, string Pattern, Permission? Duty, bool Upload)
     {
@@ -27,6 +27,11 @@ public sealed class AccessMatrixTests(SqliteHost host) : IClassFixture<SqliteHos
                 m.Value.Contains(":int", StringComparison.Ordinal) || m.Value.Contains(":long", StringComparison.Ordinal) ? "0" : id
             );
     }
+
+    // The demo city needs an empty installation, so it comes before whichever test runs first.
+    public async ValueTask InitializeAsync() => await host.Services.SeedDemoCity(Path.Combine(HostFixture.Repository, "demo", "city.json"), default);
+
+    public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
     private List<Call> Calls() =>
         [
@@ -104,7 +109,6 @@ public sealed class AccessMatrixTests(SqliteHost host) : IClassFixture<SqliteHos
     [Fact]
     public async Task An_object_of_another_area_looks_like_a_missing_one()
     {
-        await host.Services.SeedDemoCity(Path.Combine(HostFixture.Repository, "demo", "city.json"), default);
         using var city = await host.As(Role.EnforcementLead, "611000");
         using var county = await host.As(Role.EnforcementLead, "611026");
         using var elsewhere = await host.As(Role.EnforcementLead, "610100");

@@ -21,6 +21,8 @@ public abstract class PublicSourceTests(HostFixture host)
         var (late, silent) = (await SupervisionScene.Kiln(host), await SupervisionScene.Kiln(host));
         late.Dust(5, 12);
         await late.Judge();
+        // The public list is kept for a minute, so each test reads it at a time of its own.
+        host.Clock.SetBeijing(2026, 11, 18, 10, 5);
         using var nobody = host.Anonymous();
 
         var outlet = await Outlet(late);
