@@ -1,26 +1,25 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
 using System.Diagnostics;
-using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Diagnostics;
 using Qingjian.Tests.Fixtures;
 
 namespace Qingjian.Bench.Whole;
 
 /// <summary>Counts the queries to the main database, and writes each slow one with its values into <c>slow.sql</c> in the folder.</summary>
-internal sealed class Queries : IObserver<DiagnosticListener>, IObserver<KeyValuePair<string, object?>>, IDisposable
+internal sealed class Queries : IDisposable
 {
     private static readonly TimeSpan Slow = TimeSpan.FromMilliseconds(100);
     private readonly ConcurrentDictionary<Guid, long> begun = new();
     private readonly ConcurrentDictionary<string, bool> written = new();
-    private readonly List<IDisposable> subscriptions = [];
+    private readonly DatabaseEvents events;
     private readonly TextWriter slow;
     private long count;
 
     public Queries(Place place)
     {
         slow = TextWriter.Synchronized(new StreamWriter(Path.Combine(place.Folder, "slow.sql")) { AutoFlush = true });
-        subscriptions.Add(DiagnosticListener.AllListeners.Subscribe(this));
+        events = new(Note, RelationalEventId.CommandExecuting, RelationalEventId.DataReaderClosing);
     }
 
     public long Count => Interlocked.Read(ref count);
@@ -28,22 +27,14 @@ internal sealed class Queries : IObserver<DiagnosticListener>, IObserver<KeyValu
     /// <summary>What is being asked, to stand above its slow queries.</summary>
     public string Asking { get; set; } = "";
 
-    public void OnNext(DiagnosticListener value)
+    private void Note(EventData data)
     {
-        if (value.Name == DbLoggerCategory.Name)
-            subscriptions.Add(
-                value.Subscribe(this, name => name == RelationalEventId.CommandExecuting.Name || name == RelationalEventId.DataReaderClosing.Name)
-            );
-    }
-
-    public void OnNext(KeyValuePair<string, object?> value)
-    {
-        if (value.Value is DataReaderClosingEventData read)
+        if (data is DataReaderClosingEventData read)
         {
             if (begun.TryRemove(read.CommandId, out var since) && Stopwatch.GetElapsedTime(since) is var taken && taken > Slow)
                 Write(read.Command, taken, read.ReadCount);
         }
-        else if (value.Value is CommandEventData asked)
+        else if (data is CommandEventData asked)
         {
             Interlocked.Increment(ref count);
             if (asked.ExecuteMethod == DbCommandMethod.ExecuteReader)
@@ -51,13 +42,9 @@ internal sealed class Queries : IObserver<DiagnosticListener>, IObserver<KeyValu
         }
     }
 
-    public void OnCompleted() { }
-
-    public void OnError(Exception error) { }
-
     public void Dispose()
     {
-        subscriptions.ForEach(each => each.Dispose());
+        events.Dispose();
         slow.Dispose();
     }
 

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Diagnostics;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
@@ -16,7 +15,7 @@ namespace Qingjian.Tests.Fixtures;
 
 /// <summary>Records, for every successful changing request that any test sends to a host, which entities got an audit record while it ran, and which entities
 /// without a declared state machine changed their state.</summary>
-internal sealed class ActObserver : IStartupFilter, IObserver<DiagnosticListener>, IObserver<KeyValuePair<string, object?>>
+internal sealed class ActObserver : IStartupFilter
 {
     private sealed class Count
     {
@@ -27,7 +26,7 @@ internal sealed class ActObserver : IStartupFilter, IObserver<DiagnosticListener
     }
 
     private static readonly AsyncLocal<Count?> Here = new();
-    private static readonly Lazy<IDisposable> Listening = new(() => DiagnosticListener.AllListeners.Subscribe(new ActObserver()));
+    private static readonly Lazy<DatabaseEvents> Listening = new(() => new(NoteSaving, CoreEventId.SaveChangesStarting, CoreEventId.SaveChangesCompleted));
 
     /// <summary>Entities audited by each successful call, by "METHOD pattern", over all hosts of the run.</summary>
     public static ConcurrentDictionary<string, ConcurrentBag<IReadOnlyCollection<string>>> Seen { get; } = new();
@@ -37,8 +36,6 @@ internal sealed class ActObserver : IStartupFilter, IObserver<DiagnosticListener
 
     /// <summary>The kinds of paper that a request has issued, named by <see cref="NamePaper"/>.</summary>
     public static ConcurrentDictionary<string, bool> Papers { get; } = new();
-
-    public ActObserver() { }
 
     public static string NamePaper(string code) => $"issued {code}";
 
@@ -82,26 +79,16 @@ internal sealed class ActObserver : IStartupFilter, IObserver<DiagnosticListener
 
     public static string NameOf(string method, RouteEndpoint endpoint) => $"{method} {endpoint.RoutePattern.RawText!.TrimEnd('/')}";
 
-    public void OnNext(DiagnosticListener value)
+    private static void NoteSaving(EventData data)
     {
-        // Unless one is named, an event is made of every command and every changed row.
-        if (value.Name == DbLoggerCategory.Name)
-            value.Subscribe(this, name => name == CoreEventId.SaveChangesStarting.Name || name == CoreEventId.SaveChangesCompleted.Name);
-    }
-
-    public void OnNext(KeyValuePair<string, object?> value)
-    {
-        if (Here.Value is not { Over: false } count || value.Value is not DbContextEventData { Context: { } db })
+        if (Here.Value is not { Over: false } count || data is not DbContextEventData { Context: { } db })
             return;
-        if (value.Key == CoreEventId.SaveChangesCompleted.Name)
+        if (data.EventId == CoreEventId.SaveChangesCompleted)
         {
             if (db.ChangeTracker.Entries<SentRequest>().Any())
                 count.Sender?.SendCopy();
             return;
         }
-        // An observer also gets the events that others have asked for.
-        if (value.Key != CoreEventId.SaveChangesStarting.Name)
-            return;
         foreach (var record in db.ChangeTracker.Entries<AuditRow>().Where(e => e.State == EntityState.Added))
             count.Records.Add($"{record.Entity.ObjectType} {record.Entity.ObjectId}");
         foreach (var paper in db.ChangeTracker.Entries<Paper>().Where(e => e.State == EntityState.Added))
@@ -115,8 +102,4 @@ internal sealed class ActObserver : IStartupFilter, IObserver<DiagnosticListener
             )
                 count.Moved.Add(row.Metadata.ClrType.Name);
     }
-
-    public void OnCompleted() { }
-
-    public void OnError(Exception error) { }
 }

@@ -15,7 +15,7 @@ namespace Qingjian.Tests.Fixtures;
 /// <summary>Runs the statements of each request once more on a large installation of <c>bench/whole</c>, and adds their time to the file of
 /// <see cref="RouteTimes"/>. <c>QINGJIAN_LARGE_SQLITE</c> names its <c>house.db</c>, and <c>QINGJIAN_LARGE_POSTGRES</c> is a connection to its database.
 /// Changes are rolled back, and inserts are left out. The slow statements go into a file beside the times.</summary>
-internal sealed class LargeStoreTimes : IStartupFilter, IObserver<DiagnosticListener>, IObserver<KeyValuePair<string, object?>>
+internal sealed class LargeStoreTimes : IStartupFilter
 {
     private sealed record Statement(string Sql, DbParameter[] Values);
 
@@ -31,7 +31,7 @@ internal sealed class LargeStoreTimes : IStartupFilter, IObserver<DiagnosticList
         var database = new DbContext(options.Options).Database;
         database.OpenConnection();
         (this.store, large) = (store, database.GetDbConnection());
-        DiagnosticListener.AllListeners.Subscribe(this);
+        _ = new DatabaseEvents(NoteStatement, RelationalEventId.CommandExecuting);
     }
 
     /// <summary>One for each store whose variable is set.</summary>
@@ -101,24 +101,13 @@ internal sealed class LargeStoreTimes : IStartupFilter, IObserver<DiagnosticList
         return Stopwatch.GetElapsedTime(began);
     }
 
-    public void OnNext(DiagnosticListener value)
+    private void NoteStatement(EventData data)
     {
-        if (value.Name == DbLoggerCategory.Name)
-            value.Subscribe(this, name => name == RelationalEventId.CommandExecuting.Name);
-    }
-
-    public void OnNext(KeyValuePair<string, object?> value)
-    {
-        if (value.Key != RelationalEventId.CommandExecuting.Name || value.Value is not CommandEventData { Command: var command })
-            return;
+        var command = ((CommandEventData)data).Command;
         if (command.Connection?.GetType() == large.GetType() && !command.CommandText.Contains("INSERT ", StringComparison.Ordinal))
             ofRequest.Value?.Enqueue(new(command.CommandText, [.. command.Parameters.Cast<DbParameter>().Select(Copy)]));
 
         static DbParameter Copy(DbParameter given) =>
             given is NpgsqlParameter ofPostgres ? ofPostgres.Clone() : new SqliteParameter(given.ParameterName, given.Value);
     }
-
-    public void OnCompleted() { }
-
-    public void OnError(Exception error) { }
 }
