@@ -34,10 +34,10 @@ internal sealed class SpansDue(MonitoringDb db, Rulebook book)
         verdicts = [.. verdicts.Where(v => v.StartAt < until).Distinct()];
         var amounts = await db
             .DayAmounts.AsNoTracking()
-            .Where(row => (row.CountedAt >= since || row.SupersededAt >= since) && row.Day <= last)
+            .Where(row => row.CountedAt >= since || row.SupersededAt >= since)
             .Select(row => new { row.EnterpriseId, row.Day })
-            .Distinct()
             .ToListAsync(ct);
+        amounts = [.. amounts.Where(row => row.Day <= last).Distinct()];
         var days = await db.Set<ControlDay>()
             .AsNoTracking()
             .Where(day => day.AssessedAt >= since && day.Day <= last)
